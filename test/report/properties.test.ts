@@ -117,6 +117,14 @@ test('a command that cannot work breaks "in order" of its own plan, and a plan t
   });
 });
 
+test('they are the same if threads simulate the plans', () => {
+  const plans = ['a', 'b', 'c', 'd'].map((name) => plan(name, 'action: reboot, node: w-2'));
+  inFolder(withCluster(plans.join('---\n')), (run) => {
+    const expected = [6, 13, 20, 27].map((line) => [`drained-first broken ${line}`]);
+    assert.equal(resultsIn(run('lint', 'plan.yaml', '-f', 'json')), expected);
+  });
+});
+
 test('a drill and the commands of --run have none', () =>
   inFolder({ 'cluster.yaml': CLUSTER }, (run) => {
     assert.equal(resultsIn(run('lint', 'cluster.yaml', '--run', 'kubectl drain w-1', '-f', 'json')), [undefined]);

@@ -103,10 +103,15 @@ function summarize(group: Group, report: Report, context: Context, reserved: num
 /** `reserved` is the number of lines that the report prints beside those of the plan. */
 export function summarizePlan(group: Group, report: Report, context: Context, reserved: number): Summary {
   const arrangement = arrange(report, group);
-  const fits = ({ sections, notes }: Summary): boolean => reserved + heightOf(sections) + notes.length <= targetLines(arrangement);
+  // The results of the properties never take the room of a repair.
+  const lastWithRepair = MINIMUMS.findLast(({ hasRepairLines }) => hasRepairLines);
+  const roomFor = (minimum: Minimum): number =>
+    targetLines(arrangement) + (minimum === lastWithRepair ? propertyLines(context.timeline, context.columns).length : 0);
+  const fits = ({ sections, notes }: Summary, minimum: Minimum): boolean =>
+    reserved + heightOf(sections) + notes.length <= roomFor(minimum);
   for (const minimum of MINIMUMS.slice(0, -1)) {
     const summary = summarize(group, report, context, reserved, minimum);
-    if (!isAboutMistakes(arrangement) || fits(summary)) return summary;
+    if (!isAboutMistakes(arrangement) || fits(summary, minimum)) return summary;
   }
   return summarize(group, report, context, reserved, MINIMUMS.at(-1)!);
 }
