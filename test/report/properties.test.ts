@@ -36,11 +36,18 @@ const UNCORDON = 'action: uncordon, node: w-1';
 const INVALID = 'action: run, command: kubectl drain w-2 --ignore-daemonsets --timeout=300';
 
 /** The unknown command has a credential that is spelled like a result. */
-const MIXED = plan('mixed', DRAIN, REBOOT, UNCORDON, 'action: reboot, node: w-2', 'action: run, command: ./notify.sh --password broken');
+const MIXED = plan(
+  'mixed',
+  DRAIN,
+  'action: run, command: ./tune.sh --password broken, node: w-1',
+  REBOOT,
+  UNCORDON,
+  'action: reboot, node: w-2',
+);
 const MIXED_SENTENCES = [
   'Holds on every path: one at a time, checked before the next, put back.',
-  'Broken: drained first (line 9).',
-  'Undecided: in order (line 10).',
+  'Broken: drained first (line 10).',
+  'Undecided: in order (line 7).',
 ];
 
 function inFolder<T>(files, use: (run: (...args: string[]) => string, folder: string) => T): T {
@@ -71,7 +78,7 @@ test('JSON, the terminal, the pages for an approver and the review agree', () =>
       verbose: run('lint', 'plan.yaml', '--verbose'),
       review: run('review', '--plain', 'plan.yaml'),
     };
-    assert.equal(resultsIn(json), [['drained-first broken 9', 'in-order undecided 10']]);
+    assert.equal(resultsIn(json), [['drained-first broken 10', 'in-order undecided 7']]);
     const { properties } = JSON.parse(json).timelines[0];
     assert.equal(
       properties.map(({ property }) => property),
@@ -142,7 +149,7 @@ test('without a cluster, the verdict names the line that leaves a property undec
 });
 
 const at = (line: number) => ({ file: 'plan.yaml', pointer: `/0/spec/steps/${line}` });
-const PAIR = { plan: { name: 'p', steps: [], at: { file: 'plan.yaml', pointer: '/0' } }, inventory: { name: 'prod' } };
+const PAIR = { plan: { name: 'p', at: { file: 'plan.yaml', pointer: '/0' } }, inventory: { name: 'prod' } };
 const mistake = (rule: string, line: number, more = {}) => ({
   rule,
   plan: 'p',

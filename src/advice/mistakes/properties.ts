@@ -2,12 +2,11 @@
 import type { Proof } from '../../engine/checker/check.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import { offsetsOf, overlaps } from '../../input/read/explain/problem.js';
-import { runsUnknownProgram } from '../../model/effects.js';
 import type { Finding } from '../../model/finding.js';
 import { propertyOf } from '../../model/mistake-rules.js';
 import type { Mistake } from '../../model/mistake.js';
-import { type Place, placeOf, samePlace, tokens } from '../../model/place.js';
-import { actionsOf, type Pair } from '../../model/plan.js';
+import { type Place, samePlace, tokens } from '../../model/place.js';
+import type { Pair } from '../../model/plan.js';
 import {
   type NodeEffect,
   PROPERTIES,
@@ -98,9 +97,7 @@ export function propertyResults(
   const asked = mistakes.filter(({ mistake }) => mistake.isQuestion).flatMap(({ evidence }) => evidence.map(({ place }) => place));
   const questions = diagnosed.filter(({ unread }) => unread && asked.some((place) => samePlace(place, unread) || overlaps(place, unread)));
   const reasons = reasonsBy((property) => unproved[property] ?? questions.find((one) => concerns(one, property))?.unread);
-  // Nothing is known of what an unknown program depends on, whatever effect it is assumed to have.
-  const unknown = actionsOf(pair.plan.steps).find(runsUnknownProgram);
-  return resultsOf({ ...(unknown && { 'in-order': placeOf(unknown, 'command') }), ...reasons }, mistakes);
+  return resultsOf(reasons, mistakes);
 }
 
 /**
