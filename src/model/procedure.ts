@@ -65,7 +65,7 @@ export type Observation =
   | 'renewed'
   /** The node or its host is down. */
   | 'down'
-  /** The host answers. */
+  /** Something else about the node or its host, and not about its pods. */
   | 'host'
   /** Whether the node is cordoned. */
   | 'cordon'
@@ -191,13 +191,18 @@ export const onStatus = (ifSuccess: readonly Part[], ifFailure: readonly Part[])
 
 export const cordons = ({ effect }: StepPart): boolean => effect === 'cordon' || effect === 'drain';
 
-function childrenOf(part: Part): readonly Part[] {
-  if (part.kind === 'branch') return part.arms.flatMap(({ parts }) => parts);
-  return 'body' in part ? part.body : [];
+function collect(parts: readonly Part[], all: Part[]): Part[] {
+  for (const part of parts) {
+    all.push(part);
+    if ('body' in part) collect(part.body, all);
+    // Several values may share an arm.
+    else if (part.kind === 'branch') for (const arm of new Set(part.arms.map((one) => one.parts))) collect(arm, all);
+  }
+  return all;
 }
 
 /** All parts in the order of the text, including nested ones. */
-export const everyPart = (parts: readonly Part[]): Part[] => parts.flatMap((part) => [part, ...everyPart(childrenOf(part))]);
+export const everyPart = (parts: readonly Part[]): Part[] => collect(parts, []);
 
 export const stepsIn = (parts: readonly Part[]): StepPart[] => everyPart(parts).filter((part) => part.kind === 'step');
 

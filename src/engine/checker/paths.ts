@@ -3,6 +3,7 @@
  * variables, so the cost grows with the text (Das, Lerner and Seigle: "ESP: path-sensitive program verification in polynomial time").
  */
 import { append } from '../../model/collections.js';
+import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import {
   type Assignment,
@@ -62,11 +63,23 @@ export class TooManyPaths extends Error {}
 
 const withoutAnswers = (values: Values): Values => new Map([...values].filter(([name]) => !name.startsWith(QUERY)));
 
+/** The variables whose values matter later. The answer to a question that is asked once does not, unless the operator gives it. */
+function rememberedIn(parts: readonly Part[]): ReadonlySet<string> {
+  const all = everyPart(parts);
+  const copied = all.flatMap((part) => (part.kind === 'assignment' ? (part.copies ?? []) : []));
+  const branches = all.filter((part) => part.kind === 'branch');
+  const matters = ([name, own]: [string, Branch[]]): boolean => !name.startsWith(QUERY) || own.length > 1 || own[0]!.isChoice === true;
+  const tested = [...Map.groupBy(branches, ({ on = '' }) => on)].filter(matters).map(([name]) => name);
+  return new Set([STATUS, ...copied, ...tested]);
+}
+
+const joinsJobs = memoize(({ body }: Each): boolean => everyPart(body).some(({ kind }) => kind === 'join'));
+
 /** Throws `TooManyPaths`. */
 export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, followsFailure = () => true }: Analysis<S>): void {
   type Paths = readonly Path<S>[];
   const membersOf = representatives(parts);
-  const read = new Set(everyPart(parts).map((part) => (part.kind === 'branch' ? part.on : part.kind === 'assignment' && part.copies)));
+  const read = rememberedIn(parts);
   const jumped = new Map<number, Path<S>[]>();
 
   const keyOfPath = ({ state, values }: Path<S>): string => `${values.get(STATUS)?.listed.toSorted()} ${keyOf(state)}`;
@@ -94,7 +107,7 @@ export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, 
   }
 
   function assigned(paths: Paths, { name, value, copies }: Assignment): Paths {
-    if (name !== STATUS && !read.has(name)) return paths;
+    if (!read.has(name)) return paths;
     const change = ({ state, values }: Path<S>): Path<S> => {
       const possible = value === undefined ? values.get(copies ?? '') : exactly(value);
       return { state, values: withValue(values, name, possible) };
@@ -104,7 +117,7 @@ export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, 
 
   /** A value that no arm expects takes them all. */
   function inArms({ state, values }: Path<S>, { on, arms }: Branch): Paths[] {
-    const narrowed = arms.map((arm) => (on === undefined ? undefined : valuesInArm(values.get(on), arm, arms)));
+    const narrowed = arms.map((arm) => (on === undefined || !read.has(on) ? undefined : valuesInArm(values.get(on), arm, arms)));
     if (narrowed.every((possible) => !possible)) return arms.map(() => [{ state, values }]);
     return narrowed.map((possible) => (possible ? [{ state, values: withValue(values, on!, possible) }] : []));
   }
@@ -118,12 +131,11 @@ export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, 
   function each(entering: Paths, part: Each, outer: Scope): Paths {
     const job = part.atOnce === 'all' ? part.at : outer.job;
     const batch = part.atOnce === 'some' ? part.at : outer.batch;
-    const joinsJobs = everyPart(part.body).some(({ kind }) => kind === 'join');
     let paths = entering;
     for (const member of membersOf(part)) {
       const items = new Map([...outer.items, ...part.nodes.map((node) => [node, member] as const)]);
       paths = follow(inNextIteration(paths), part.body, { items, job, batch });
-      if (joinsJobs && part.atOnce !== 'all') paths = afterEvent(paths, { kind: 'join', throttle: part.at });
+      if (joinsJobs(part) && part.atOnce !== 'all') paths = afterEvent(paths, { kind: 'join', throttle: part.at });
     }
     return part.atOnce === 'all' ? afterEvent(paths, { kind: 'join' }) : paths;
   }

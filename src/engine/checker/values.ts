@@ -31,7 +31,10 @@ const union = (a: Possible, b: Possible): Possible => complement(intersection(co
 /** Whether every value of `inner` is one of `outer`. */
 export const includes = (outer: Possible, inner: Possible = ANY): boolean => isEmpty(intersection(inner, complement(outer)));
 
+const isSame = (a: Possible = ANY, b: Possible = ANY): boolean => a === b || (includes(a, b) && includes(b, a));
+
 export function withValue(values: Values, name: string, possible: Possible | undefined): Values {
+  if (isSame(values.get(name), possible)) return values;
   const changed = new Map(values);
   if (possible) changed.set(name, possible);
   else changed.delete(name);
@@ -45,19 +48,20 @@ export function joinValues(a: Values, b: Values): Values {
   for (const [name, own] of a) {
     const other = b.get(name);
     const possible = other === own ? own : union(own, other ?? ANY);
-    if (!includes(possible, ANY)) joined.set(name, possible);
+    if (!possible.isExcluded || possible.listed.length > 0) joined.set(name, possible);
   }
   return joined;
 }
 
 export const coversValues = (outer: Values, inner: Values): boolean => [...outer].every(([name, own]) => includes(own, inner.get(name)));
 
-const isSame = (a: Possible = ANY, b: Possible = ANY): boolean => a === b || (includes(a, b) && includes(b, a));
-
 /** Whether their join allows nothing that neither allows. */
 function joinExactly(a: Values, b: Values): boolean {
-  const differing = [...new Set([...a.keys(), ...b.keys()])].filter((name) => !isSame(a.get(name), b.get(name)));
-  return differing.length < 2 || coversValues(a, b) || coversValues(b, a);
+  if (a === b) return true;
+  const differing = [...a.keys()].filter((name) => !isSame(a.get(name), b.get(name)));
+  for (const name of b.keys()) if (!a.has(name)) differing.push(name);
+  const covers = (outer: Values, inner: Values): boolean => differing.every((name) => includes(outer.get(name) ?? ANY, inner.get(name)));
+  return differing.length < 2 || covers(a, b) || covers(b, a);
 }
 
 /** So many combinations of values are kept apart for one state, such as those of a dry run and of an option. The project's own limit. */

@@ -33,6 +33,7 @@ function rankOf(step: StepPart): number {
 
 interface Search {
   readonly cordon?: StepPart | undefined;
+  readonly isDrained?: true | undefined;
   /** The likeliest work since the node was cordoned or uncordoned. */
   readonly likeliest?: StepPart | undefined;
   /** The likeliest work before it was cordoned. */
@@ -60,7 +61,10 @@ export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
   }
 
   function afterStep(node: Search, step: StepPart): Search {
-    if (cordons(step)) return node.cordon ? node : { cordon: step, earlier: node.likeliest };
+    if (cordons(step)) {
+      const cordoned = node.cordon ? node : { cordon: step, earlier: node.likeliest };
+      return step.effect === 'drain' && !node.isDrained ? { ...cordoned, isDrained: true, likeliest: undefined } : cordoned;
+    }
     if (step.effect === 'retire') return {};
     if (step.effect === 'uncordon') {
       if (node.likeliest) return node.cordon ? { likeliest: node.likeliest } : node;
@@ -68,7 +72,9 @@ export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
       return node.cordon ? { wasIdle: true } : node;
     }
     if (!isLikelier(step, node.likeliest)) return node;
-    if (node.cordon) append(candidates, node.cordon, step);
+    // After a cordon alone, an unknown command may be the drain.
+    const mayDrain = !node.isDrained && step.effect === 'unknown' && !step.looksDisruptive;
+    if (node.cordon && !mayDrain) append(candidates, node.cordon, step);
     if (node.wasIdle) noteUndrained(step, RANKS.disruptive);
     return { ...node, likeliest: step, earlier: undefined, hasPaused: undefined };
   }
@@ -78,7 +84,7 @@ export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
     const expectsAbsence = node.hasPaused ?? named.has(watched);
     const awaitsReturn = observes === 'renewed' || observes === 'down' || (observes === 'ready' && expectsAbsence);
     if (!awaitsReturn && observes !== 'ready') return node;
-    const step = node.cordon && node.likeliest ? undefined : (node.likeliest ?? node.earlier);
+    const step = node.isDrained && node.likeliest ? undefined : (node.likeliest ?? node.earlier);
     noteUndrained(step, awaitsReturn ? RANKS.onNode : RANKS.disruptive);
     return node.cordon ? node : {};
   }

@@ -77,7 +77,7 @@ for (const [name, [files, item]] of Object.entries(ON_ANY_CLUSTER))
 const SOUND = {
   'a careful reboot': onWorkers(DRAIN, REBOOT, PAUSE, READY, UNCORDON),
   'a check between members': onServers(RESTART_ETCD, `until ${ETCD_HEALTH}; do sleep 5; done`),
-  'an upgrade that stops if kubeadm fails': onWorkers(DRAIN, 'ssh "$node" sudo kubeadm upgrade node', ...KUBELET, UNCORDON),
+  'an upgrade that stops if kubeadm fails': onWorkers(DRAIN, 'ssh "$node" sudo kubeadm upgrade node', ...KUBELET, PAUSE, READY, UNCORDON),
   'a node that is retired': script('kubectl drain w-1 --ignore-daemonsets', 'ssh w-1 sudo kubeadm reset -f', 'kubectl delete node w-1'),
   'an uncordon of all nodes after the drain of one': script(
     'kubectl drain w-2 --ignore-daemonsets',
@@ -143,11 +143,14 @@ test('a mistake in a branch that the default arguments skip is reported with its
   assert.match(lintAlone(files).open[0].message, /^with restart=true, this play has no serial/);
 });
 
-test('an unknown command that is followed by a wait for its node may be a reboot', () => {
+test('an unknown command that is followed by a wait for its node is the work', () => {
   const files = onWorkers('./maintain.sh "$node"', PAUSE, READY);
-  const { open } = lintAlone(files);
-  assert.equal([open[0].location.line, open[0].rule], [4, 'input/plan']);
-  assert.match(oneLine(files), 'does line 4 reboot its node? If so, it stops a node that is not drained');
+  assert.equal(lintAlone(files).items, ['plan/no-drain:4']);
+  assert.match(oneLine(files), 'line 4 works on a node that is not drained');
+});
+
+test('an unknown command that is given a node may be a reboot', () => {
+  assert.match(oneLine(onWorkers('./maintain.sh "$node"')), 'does line 4 reboot its node? If so, it stops a node that is not drained');
 });
 
 long(test)('the verdict names the worst mistake, and not an earlier doubt', () => {

@@ -28,11 +28,12 @@ export const oneAtATime: PropertyCheck = ({ parts }) => {
       outcomes.add({ fault: areTooMany(names) ? 'concurrent' : undefined, place: job, step, dependsOnRole }, visit.values);
   }
 
+  /** An unknown list that is drained as a whole may be meant as one batch. */
   function workInBatch(visit: Visit, step: StepPart, drain: StepPart): void {
     const names = together(visit, (node) => node.drain === 'done' && !node.work && !node.job && !node.hasFailed);
     if (names.length === 1) return;
     drainOf.set(step, drain);
-    outcomes.add({ fault: areTooMany(names) ? 'all-drained' : undefined, place: drain.at, step }, visit.values);
+    outcomes.add({ fault: names.length > 2 ? 'all-drained' : undefined, place: drain.at, step }, visit.values);
   }
 
   function counts({ fault, step }: Outcome): boolean {

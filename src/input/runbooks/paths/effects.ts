@@ -91,6 +91,8 @@ function restartOf({ component, operation }: StepDraft): [NodeEffect, Details] {
 
 /** The effects of a step on each of its nodes. */
 function effectsOf(draft: StepDraft): [NodeEffect, Details][] {
+  // A platform drains and checks the nodes of its own rollout.
+  if (draft.rollout) return [['unread', {}]];
   switch (draft.action) {
     case 'cordon':
     case 'drain':

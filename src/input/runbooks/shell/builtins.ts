@@ -105,7 +105,10 @@ const printing =
 
 const realpath = printing(([path = ''], { directory }) => absolutePath(pathIn(directory, path)));
 /** Programs that a script checks for are assumed to be installed. */
-const which: Builtin = (state, args) => (lacksDistribution(state, args.at(-1) ?? '') ? 1 : printing(([program]) => program)(state, args));
+const which: Builtin = (state, args) => {
+  if (!lacksDistribution(state, args.at(-1) ?? '')) return printing(([program]) => program)(state, args);
+  return state.session.paths ? undefined : 1;
+};
 
 const hostname: Builtin = (state, args) => {
   const { inventory } = state.session.context;

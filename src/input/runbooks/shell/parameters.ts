@@ -43,6 +43,8 @@ export function expandParameter(state: State, part: Parameter, expand: Expander)
   const entries = entriesOf(value);
   const key = index && !isList ? keyOf(state, name, expand.text(index)) : '0';
   let items = isList ? [...(prefix === '!' ? entries.keys() : entries.values())] : [entries.get(key) ?? []].flat();
+  // An unknown item may be many, so its index is unknown too.
+  if (state.session.paths && isList && prefix === '!' && [...entries.values()].some(mayBeEmpty)) return [UNKNOWN_OUTPUT];
   const missing = hasUnknown(key) ? key : items.length === 0 ? ([...entries.keys()].find(hasUnknown) ?? entries.get('0') ?? '') : '';
   if (hasUnknown(missing)) items = [addressInTable(state, name, key) ?? unknownValue(unknownNames(missing)[0] ?? name)];
   if (operation?.type === 'Default') {

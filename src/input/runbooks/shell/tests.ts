@@ -47,8 +47,8 @@ function unary(state: State, operator: string, operand: string): Truth {
   if (operator === '-n') return operand !== '' && (replaceUnknown(operand, () => '') !== '' || isOtherValue(state, operand) || undefined);
   if (operator === '-v') return isSet(state, operand);
   if (operand === '' || (operator === '-s' && isRecordOfAbort(state, operand))) return false;
-  const byRole =
-    state.hosts?.length === 1 && /^-[defrs]$/.test(operator) ? hostHasFile(viewOf(state), state.hosts[0]!, operand) : undefined;
+  const hasRole = state.hosts?.length === 1 && !state.session.paths;
+  const byRole = hasRole && /^-[defrs]$/.test(operator) ? hostHasFile(viewOf(state), state.hosts[0]!, operand) : undefined;
   if (byRole !== undefined) return byRole;
   // A file that is not in the repository may still exist where the script runs.
   return /^-[efrsx]$/.test(operator) && readFile(state, operand) ? true : undefined;

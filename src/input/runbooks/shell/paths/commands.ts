@@ -107,15 +107,14 @@ export function followSteps(state: State, steps: readonly RunbookStep[]): void {
 }
 
 const READS_CORDON = /unschedulable|SchedulingDisabled/i;
-const SEES_PODS = /\b(?:pods?|ps|containers?)\b/;
+const SEES_PODS = /\b(?:po|pods?|ps|containers?)\b/i;
 
 /** A query whose answer the script uses may be a check. */
 function queryCheck(state: State, site: Site): Part[] {
   const isPiped = state.frame?.parent?.node.type === 'Pipeline' ? state.frame.parent.node : undefined;
   if (state.fails || !(state.isTested || state.hosts || isPiped)) return [];
   const text = isPiped ? state.script.text.slice(isPiped.pos, isPiped.end) : state.commandText;
-  const isAboutHost = state.hosts !== undefined && !SEES_PODS.test(text);
-  const observes = READS_CORDON.test(text) ? 'cordon' : isAboutHost ? 'host' : 'unknown';
+  const observes = READS_CORDON.test(text) ? 'cordon' : SEES_PODS.test(text) ? 'unknown' : 'host';
   return [check(observes, site.mentioned ?? site.host, { ...site, canFail: false })];
 }
 
@@ -200,6 +199,9 @@ const setsStatus = (parts: readonly Part[]): boolean =>
 
 const keepsStatus = ({ words }: SimpleCommand): boolean => words.length === 1 && /^(?:return|exit)$/.test(words[0]!);
 
+/** These have their own rules for failures. */
+const OTHER_RUNNERS: ReadonlySet<string> = new Set(['make', 'just', 'task', 'go-task', 'premortem']);
+
 function runRecorded(state: State, command: SimpleCommand, run: (command: SimpleCommand) => Status): Status {
   const [, ...args] = command.words;
   const program = programOf(command);
@@ -209,9 +211,9 @@ function runRecorded(state: State, command: SimpleCommand, run: (command: Simple
     leaveInput(state, inputOf(state)?.replaceAll(UNKNOWN_OUTPUT, unknownValue('item')) ?? '');
   const builtin = lookUp(BUILTINS, program);
   if (builtin) return builtin(state, args, () => run(command));
-  if (!lookUp(TOOLS, program) && program !== 'premortem') return run(command);
+  if (!lookUp(TOOLS, program) && !OTHER_RUNNERS.has(program)) return run(command);
   const site = siteOf(state, args, true);
-  const isGate = args[0] === 'gate';
+  const isGate = program === 'premortem' && args[0] === 'gate';
   record(state, [isGate ? check('unknown', undefined, site) : { kind: 'step', effect: 'unread', at: site.at, canFail: true }]);
   print(state, `${UNKNOWN_OUTPUT}\n`);
   return undefined;

@@ -89,6 +89,7 @@ interface Survey {
   readonly parts: readonly Part[];
   /** The state after one iteration. */
   readonly after: State;
+  readonly assigned: ReadonlySet<string>;
   readonly counters: readonly string[];
   /** The unknown values that each iteration produces anew. */
   readonly fresh: ReadonlySet<string>;
@@ -101,7 +102,7 @@ function survey(state: State, loop: Loop): Survey {
   const { calls, factReads, isCordoned } = notes;
   const starts = { assignments: notes.assignments.length, comparisons: notes.comparisons.length };
   const blocks = state.recording!.blocks.map((block) => ({ ...block, arrivals: [] }));
-  const after = fork(state, { recording: continued(state, { blocks }) });
+  const after = fork(state, { recording: continued(state, { blocks, isSurvey: true }) });
   inBlock(after, 'break', () => void emit(after, ...readAnyIteration(after, loop)));
   const { parts } = after.recording!;
   const assignments = notes.assignments.slice(starts.assignments);
@@ -113,13 +114,14 @@ function survey(state: State, loop: Loop): Survey {
   Object.assign(notes, { factReads, isCordoned });
   const counters = assignments.flatMap(({ name, isCounted }) => (isCounted && state.variables.has(name) ? name : []));
   const fresh = new Set([...counters, ...assignments.flatMap(({ name, isFresh }) => (isFresh ? name : []))]);
-  return { parts, after, counters, fresh, isStale };
+  return { parts, after, assigned, counters, fresh, isStale };
 }
 
 /** Makes the state that of any iteration. */
-function forgetChanges(state: State, { after, counters }: Survey): void {
+function forgetChanges(state: State, { after, assigned, counters }: Survey): void {
   const { args, status } = state;
-  if (!after.jump) meet(state, [state, after]);
+  const changed = [...after.variables].filter(([name]) => assigned.has(name));
+  if (!after.jump) meet(state, [state, { ...after, variables: new Map([...state.variables, ...changed]) }]);
   Object.assign(state, { args, status });
   for (const name of counters) setAnyItem(state, name);
 }
@@ -152,7 +154,7 @@ function membersOf(
 ): NodeRef[] | undefined {
   if (!items || items.some(hasUnknown) || !('name' in node)) return undefined;
   const item = showUnknown(unknownValue(node.name.value));
-  const pattern = stepsIn(parts).find((step) => cordons(step) && nodes.includes(step.node!))?.node ?? nodes[0]!;
+  const pattern = stepsIn(parts).find((step) => cordons(step) && nodes.includes(step.node!))?.node ?? nodes[0] ?? item;
   return items.map((value) => (pattern.includes(item) ? pattern.replaceAll(item, nodeRef(value)) : value));
 }
 
@@ -208,6 +210,14 @@ function readLoop(state: State, loop: Loop, seen: Survey): Status {
   return scoped(state, { seconds: Number.NaN }, () => inBlock(state, 'break', read));
 }
 
+/** The survey of an outer loop needs no second reading of an inner one. */
+function adoptSurvey(state: State, loop: Loop, seen: Survey): Status {
+  const nodes = nodesOf(state, loop, seen.parts, seen);
+  emit(state, ...(nodes.length > 0 ? [eachOf(state, loop, seen.parts, nodes)] : seen.parts));
+  forgetChanges(state, seen);
+  return undefined;
+}
+
 export function followLoop(state: State, node: LoopNode): Status {
   const loop = loopOf(state, node);
   emit(state, setStatus(0));
@@ -220,9 +230,10 @@ export function followLoop(state: State, node: LoopNode): Status {
     emit(state, check('old-value', undefined, { at: placeAt(loop.at), host: undefined, canFail: false }));
     return 0;
   }
+  if (state.recording!.isSurvey) return adoptSurvey(state, loop, seen);
   const attempts = everyPart(seen.parts).some(({ kind }) => kind === 'step' || kind === 'check');
   for (const name of attempts ? seen.counters : []) notes.outcomes.add(name);
   const mayPoll = loop.mayPoll && !state.fails && !stepsIn(seen.parts).some(cordons);
-  const poll = mayPoll ? followPoll(state, loop, (arm) => readLoop(arm, loop, survey(arm, loop))) : undefined;
+  const poll = mayPoll ? followPoll(state, loop, (arm) => readLoop(arm, loop, seen)) : undefined;
   return poll ? poll.status : readLoop(state, loop, seen);
 }

@@ -5,6 +5,7 @@ import { check } from '../../paths/effects.js';
 import { placeAt } from '../../problems.js';
 import type { Frame } from '../failures/history.js';
 import { runExitTrap, runScript, runText } from '../processes.js';
+import { Provenance } from '../provenance.js';
 import { STOPS_XARGS } from '../runners.js';
 import { type Executable, scoped, type State, type Status, stopsAtFailure, textOf } from '../state.js';
 import { unreachedCommands } from '../unreached.js';
@@ -197,6 +198,11 @@ const execute: PathReader['execute'] = (state, node, run) => {
   return state.status;
 };
 
+/** Nothing is reported about a value, so its sources do not matter. */
+class NoProvenance extends Provenance {
+  override add(): void {}
+}
+
 const emptyNotes = (): Notes => ({
   facts: new Set(['SECONDS']),
   outcomes: new Set(),
@@ -236,7 +242,7 @@ export function readAllPaths(initial: State): Procedure {
   const state: State = {
     ...initial,
     // Any variable may be set, so `set -u` ends no path.
-    session: { ...initial.session, paths, maybeSet: new Set(['*']) },
+    session: { ...initial.session, paths, maybeSet: new Set(['*']), provenance: new NoProvenance() },
     args: isGiven ? initial.args : [argumentsFrom(1)],
     isTentative: true,
     recording: { parts: [], blocks: [], alternatives: new Map(), isChosen: true, items: [] },

@@ -29,6 +29,8 @@ export interface Recording {
   readonly items: readonly string[];
   /** The command is part of the condition of a loop. */
   readonly isInClause?: boolean;
+  /** The parts only show what a loop does, and are not kept. */
+  readonly isSurvey?: boolean;
   /** On the path on which a polling loop gives up: the label of that loop. No jump leaves it with success. */
   readonly givesUpFrom?: number | undefined;
 }
