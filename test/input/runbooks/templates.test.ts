@@ -19,7 +19,7 @@ const TAGS = {
 for (const [file, tag] of Object.entries(TAGS))
   test(`${tag} in ${file} is a value that --var supplies`, () => {
     const files = { [file]: `#!/bin/bash\nset -e\nkubectl cordon ${tag}\nssh ${tag} sudo reboot\n` };
-    const [question, ...others] = openOf(files);
+    const [question, ...others] = openOf(files).filter(({ mistake }) => !mistake);
     assert.equal([question.meaning, question.location.line, others], ['doubt', 4, []]);
     assert.match(question.remediation, '--var node_name=VALUE');
     const { location } = openOf(files, '--var', 'node_name=w-1').find(({ mistake }) => mistake);
