@@ -50,6 +50,8 @@ export interface StepPart {
   readonly isAwaited?: boolean;
   /** `unknown`: its words suggest a disruption. That chooses among unknown steps, and never protects. */
   readonly looksDisruptive?: boolean;
+  /** `drain`: its options, if all are known. */
+  readonly flags?: Readonly<Record<string, unknown>> | undefined;
   /** An installation: it is known not to load what it installs. */
   readonly needsRestart?: boolean;
   /** It may do a harm that none of the properties describes. */

@@ -6,11 +6,13 @@ import { procedureOfPlan } from '../../input/runbooks/paths/of-plan.js';
 import { uniqueBy } from '../../model/collections.js';
 import { propertyOf } from '../../model/mistake-rules.js';
 import { type Place, placeOf, samePlace } from '../../model/place.js';
-import { type ActionStep, actionsOf, type Plan } from '../../model/plan.js';
-import type { StepPart } from '../../model/procedure.js';
+import { type ActionStep, actionsOf, everyStep, type Plan } from '../../model/plan.js';
+import { type StepPart, stepsIn } from '../../model/procedure.js';
+import { definedFields, omit } from '../../model/values.js';
 import { pausedAndChecked } from '../catalogue/fresh-checks.js';
 import type { Situation } from './evidence/situation.js';
 import { WORDINGS } from './path-faults.js';
+import { faultsOfDrain } from './procedure/stages/drain-options.js';
 import { type Unproved, unprovedIn } from './properties.js';
 import { keyOf, type StepEdit, type Suspect } from './suspect.js';
 
@@ -20,6 +22,14 @@ const isAt = (step: ActionStep, place: Place): boolean => meet(placeOf(step), pl
 
 /** The steps of all paths that are simulated. */
 const simulatedSteps = ({ steps, recoveries = [] }: Plan): ActionStep[] => actionsOf([steps, ...recoveries.map((one) => one.steps)].flat());
+
+/** The loops, plays and jobs of those paths. */
+function simulatedGroups(plan: Plan): Place[] {
+  return [plan, ...(plan.recoveries ?? [])].flatMap(({ steps, outline }) => [
+    ...everyStep(steps).map((step) => placeOf(step)),
+    ...(outline?.loops ?? []).flatMap(({ isPlay, place, batchPlace }) => (isPlay ? [place, batchPlace] : [])),
+  ]);
+}
 
 /** Stands for a line that the plan does not reach. */
 const stepAt = (at: Place): ActionStep => ({ kind: 'action', id: 'other-path', action: 'run', at, gates: [] });
@@ -57,6 +67,13 @@ function suspectOf(outcome: Outcome, { plan }: Situation): Suspect {
   };
 }
 
+/** The options of a drain that the plan does not reach. */
+function suspectsOfOptions({ at, flags }: StepPart): Suspect[] {
+  const step: ActionStep = { ...stepAt(at), action: 'drain', ...definedFields({ flags }) };
+  const faults = faultsOfDrain(step).filter(({ reach }) => reach !== 'some');
+  return faults.map((fault) => ({ ...omit(fault, ['edits']), place: at, step, work: step }));
+}
+
 /** Whether two suspects name one fault, perhaps at different lines. */
 function isSameFault(one: Suspect, other: Suspect): boolean {
   if (propertyOf(one.rule) !== propertyOf(other.rule)) return false;
@@ -75,22 +92,27 @@ export function checkAllPaths(situation: Situation): PathCheck {
   const procedure = plan.procedure ?? procedureOfPlan(plan);
   const proof = checkProcedure(procedure);
   const simulated = simulatedSteps(plan);
+  const groups = simulatedGroups(plan);
   const isCompared = ({ at }: StepPart): boolean => simulated.some((one) => isAt(one, at));
 
   /** The table of stages knows the roles of the hosts that it has seen, and the size of the cluster. */
   function counts(outcome: Outcome): boolean {
-    const { fault, step, dependsOnRole } = outcome;
-    if (!fault || (dependsOnRole && isCompared(step))) return false;
+    const { fault, step, place, dependsOnRole } = outcome;
+    // A function may be simulated for one node at a time, and run as a job on another path.
+    const isSeen = isCompared(step) && (fault !== 'concurrent' || groups.some((group) => meet(group, place)));
+    if (!fault || (dependsOnRole && isSeen)) return false;
     const { reach, work } = suspectOf(outcome, situation);
     if (reach === 'any') return true;
-    if (step.effect !== 'unknown' && isCompared(step)) return false;
-    return inventory.assumed !== undefined || !isCompared(step) || !isReached(work!);
+    if (step.effect !== 'unknown' && isSeen) return false;
+    return inventory.assumed !== undefined || !isSeen || !isReached(work!);
   }
 
   // The table of stages has seen the only path of any other plan.
   const found = (plan.procedure ? proof.outcomes : []).filter(counts).map((outcome) => suspectOf(outcome, situation));
+  const otherDrains = stepsIn(plan.procedure?.parts ?? []).filter((step) => step.flags && !isCompared(step));
+  const all = [...otherDrains.flatMap(suspectsOfOptions), ...found];
   return {
-    suspects: (known) => uniqueBy(found, keyOf).filter((suspect) => !known.some((other) => isSameFault(suspect, other))),
+    suspects: (known) => uniqueBy(all, keyOf).filter((suspect) => !known.some((other) => isSameFault(suspect, other))),
     unproved: unprovedIn(procedure, proof, isCompared),
   };
 }

@@ -32,7 +32,7 @@ export interface Site {
 /** An ssh destination and `node/NAME` stand for the node of that name. */
 export const nodeRef = (expression: string): NodeRef => showUnknown(expression.replace(/^.*@|^nodes?\//, ''));
 
-type Details = Pick<StepPart, 'isAwaited' | 'looksDisruptive' | 'alsoNeeds' | 'needsRestart'>;
+type Details = Pick<StepPart, 'isAwaited' | 'looksDisruptive' | 'alsoNeeds' | 'needsRestart' | 'flags'>;
 
 const step = (effect: NodeEffect, node: NodeRef | undefined, { at, canFail }: Site, details: Details = {}): StepPart => ({
   kind: 'step',
@@ -95,10 +95,11 @@ function effectsOf(draft: StepDraft): [NodeEffect, Details][] {
   if (draft.rollout) return [['unread', {}]];
   switch (draft.action) {
     case 'cordon':
-    case 'drain':
     case 'uncordon':
     case 'shutdown':
       return [[draft.action, {}]];
+    case 'drain':
+      return [['drain', { flags: namedNodes(draft).filter(hasUnknown).length > 1 ? undefined : draft.flags }]];
     case 'reboot':
       return [['reboot', { isAwaited: draft.async === false }]];
     case 'start':

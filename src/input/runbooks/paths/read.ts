@@ -9,6 +9,7 @@ import { createContext, LIMITS } from '../context.js';
 import type { Runbook } from '../open.js';
 import { placeAt } from '../problems.js';
 import { type RunbookContext, RunbookError, type RunbookProblem } from '../runbook.js';
+import { withServerChecks } from './servers.js';
 import { STAND_IN_CLUSTER } from './stand-in.js';
 
 /** No loop is unrolled, so a runbook needs far less than for its plan. The project's own limit. */
@@ -27,7 +28,8 @@ export function readProcedure(input: Input, runbook: Runbook, answerTo: RunbookC
   const variables = new Map([...runbook.variables].filter(([, value]) => !namesInventedObject(value)));
   const context = createContext({ inventory: STAND_IN_CLUSTER, files, args, variables, answerTo }, OPERATIONS);
   try {
-    return reader.readProcedure?.(input, context);
+    const procedure = reader.readProcedure?.(input, context);
+    return procedure && withServerChecks(procedure);
   } catch (error) {
     if (!(error instanceof RunbookError || error instanceof RangeError)) throw error;
     return { parts: [], unread: placeAt({ file: input.file, ...firstLine(input.text) }) };
@@ -35,7 +37,7 @@ export function readProcedure(input: Input, runbook: Runbook, answerTo: RunbookC
 }
 
 /**
- * A command that the plan does not reach is a doubt if it is destructive, and other arguments or another cluster would run it.
+ * A command that the plan does not reach is a doubt if the checker cannot judge it, and other arguments or another cluster would run it.
  * A snapshot settles the conditions on the cluster.
  */
 export function withOtherPaths(
@@ -44,7 +46,8 @@ export function withOtherPaths(
   { assumed }: Inventory,
 ): readonly RunbookProblem[] {
   const parts = everyPart(procedure?.parts ?? []);
-  const destructive = parts.flatMap((part) => (part.kind === 'step' && part.needsSimulation ? part.at : []));
+  const steps = parts.filter((part) => part.kind === 'step');
+  const destructive = steps.filter(({ needsSimulation, alsoNeeds }) => needsSimulation ?? alsoNeeds).map(({ at }) => at);
   if (destructive.length === 0 || !(assumed || parts.some((part) => part.kind === 'branch' && part.isChoice))) return problems;
   const isOnOtherPath = ({ at, isUnreached }: RunbookProblem): boolean =>
     isUnreached === true && destructive.some((place) => overlaps(place, placeAt(at)));

@@ -82,6 +82,8 @@ function faultOf({ isIn, field, corrected, ...fault }: Weakness, step: ActionSte
   };
 }
 
+export const faultsOfDrain = (step: ActionStep): Fault[] => WEAKNESSES.flatMap((weakness) => faultOf(weakness, step) ?? []);
+
 /** A drain can have all of them, so each is a row. */
 export const DRAIN_OPTIONS: readonly Stage<Turn>[] = WEAKNESSES.map((weakness) => ({
   isNeeded: ({ work: { step } }) => step.action === 'drain' && !step.unwritten,
