@@ -41,6 +41,16 @@ test('a host of another group is no node, so its reboot needs no drain', () => {
   assert.not.ok(open.some(({ mistake }) => mistake));
 });
 
+test('a prompt after a reboot in the background holds the uncordon back', () => {
+  const [drain, uncordon] = ['drain --ignore-daemonsets', 'uncordon'].map((verb) => `command: kubectl ${verb} {{ inventory_hostname }}`);
+  const reboot = '{ shell: sleep 2 && reboot, async: 1, poll: 0 }';
+  const isEarly = (...tasks: string[]) =>
+    lint({ 'plan.yml': `- hosts: workers\n  serial: 1\n  tasks:\n${tasks.map((task) => `    - ${task}\n`).join('')}` }).items.some((item) =>
+      item.startsWith('plan/uncordoned-too-early'),
+    );
+  assert.equal([isEarly(drain, reboot, 'pause:', uncordon), isEarly(drain, uncordon, reboot, 'pause:')], [false, true]);
+});
+
 test('the commands give the distribution', () => {
   const commands = {
     k3s: 'ssh agent-1 sudo systemctl restart k3s-agent',

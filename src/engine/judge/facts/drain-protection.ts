@@ -5,7 +5,8 @@ import { hasTrait } from '../../../model/actions.js';
 import { declaresStop } from '../../../model/effects.js';
 import { type Inventory, findNode, isControlPlane } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
-import type { ActionStep } from '../../../model/plan.js';
+import { samePlace } from '../../../model/place.js';
+import type { ActionStep, Plan } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { notReadyDelay } from '../../simulate/nodes/eviction-policy.js';
 import { nodeSetOf, stepsOnSameNodes, partsOf } from './targets.js';
@@ -63,8 +64,17 @@ export function runsDespiteFailure(drain: TimelineStep, steps: readonly Timeline
   return stepsAfter(drain, steps, inventory).find((one) => needsEmptyNode(one, inventory));
 }
 
+/** The simulation gives a prompt no time, but a person decides how long it lasts. */
+const precedesPrompt = ({ at }: ActionStep, { outline }: Plan): boolean =>
+  outline?.omitted.some(({ kind, after }) => kind === 'wait' && after && samePlace(after, at)) === true;
+
 /** An uncordon after which the scheduler can use a drained node that is about to stop, or that has stopped and is still Ready. */
-export function earlyUncordon(drain: TimelineStep, steps: readonly TimelineStep[], inventory: Inventory): TimelineStep | undefined {
+export function earlyUncordon(
+  drain: TimelineStep,
+  steps: readonly TimelineStep[],
+  inventory: Inventory,
+  plan: Plan,
+): TimelineStep | undefined {
   const later = stepsAfter(drain, steps, inventory);
   const stops = later.some(stopsPods) ? later.filter(stopsPods) : later.filter((one) => needsEmptyNode(one, inventory));
   return later.find((uncordon, index) => {
@@ -72,6 +82,6 @@ export function earlyUncordon(drain: TimelineStep, steps: readonly TimelineStep[
     const stop = stops.find((one) => partsOf(one, inventory).some((part) => nodeSetOf(uncordon, inventory).hasSome(part)));
     if (!stop) return false;
     const isNoticed = uncordon.from >= Math.min(stop.to, stop.from + notReadyDelay(inventory));
-    return later.indexOf(stop) > index || !isNoticed;
+    return later.indexOf(stop) > index || !(isNoticed || precedesPrompt(stop.step, plan));
   });
 }

@@ -107,7 +107,7 @@ export const drain = relation({
         const guarded = guardedBy.get(step);
         const timeout = typeof flags['timeout'] === 'string' ? milliseconds(flags['timeout']) : undefined;
         const unprotected = runsDespiteFailure(execution, steps, inventory)?.step;
-        const uncordon = earlyUncordon(execution, steps, inventory)?.step;
+        const uncordon = earlyUncordon(execution, steps, inventory, world.plan)?.step;
         return {
           values: {
             step: id,

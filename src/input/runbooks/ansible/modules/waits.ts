@@ -79,16 +79,19 @@ export function limitedReboot(call: Call, node: string, early: number): RunbookS
   return [{ at, document: { ...document, deadlines: [{ after: `${seconds}s` }], ...(cleansUp && { cleansUp }) } }];
 }
 
+/** A prompt has no known length, so a delayed action of the previous task stays ahead of it. */
+function prompt({ run, at, scope }: Call): void {
+  report(run, 'info', at, 'assuming that the operator continues at once', 'describe what the operator waits for in a premortem: comment');
+  const { tasks } = scope.batch;
+  const latest = tasks.pop();
+  // Only the steps that change are copied, because branches are chosen by the identity of their steps.
+  const started = (steps: readonly RunbookStep[]): RunbookStep[] => steps.map((step) => (step.delay ? { ...step, delay: 0 } : step));
+  if (latest) tasks.push({ ...latest, byHost: new Map([...latest.byHost].map(([host, steps]) => [host, started(steps)])) });
+}
+
 export function pause(call: Call): Outcome {
   const { seconds, minutes } = call.args();
-  if ((seconds ?? minutes) === undefined)
-    report(
-      call.run,
-      'info',
-      call.at,
-      'assuming that the operator continues at once',
-      'describe what the operator waits for in a premortem: comment',
-    );
+  if ((seconds ?? minutes) === undefined) prompt(call);
   return { steps: [...waitSteps(call, minutes, 'm'), ...waitSteps(call, seconds)] };
 }
 
