@@ -46,7 +46,7 @@ const CASES: Record<string, [string, string[], object?]> = {
     NODE_TASKS,
   ],
   'a loop over a group': [play('localhost', "include_tasks: node.yml, loop: '{{ groups.workers }}'"), [], NODE_TASKS],
-  'a loop for each task': [play('localhost', ...SOUND.map((task) => `${ofItem(task)}, loop: '{{ groups.workers }}'`)), ['all-drained']],
+  'a loop for each task': [play('localhost', ...SOUND.map((task) => `${ofItem(task)}, loop: [w1, w2, w3]`)), ['all-drained']],
   'a variable for the name of the node': [
     play(ROLLING, ...[`${DRAIN}, ignore_errors: true`, REBOOT, READY, UNCORDON].map((task) => task.replace(HOST, '{{ node_name }}'))),
     ['drain-ignored'],
@@ -110,6 +110,10 @@ const CASES: Record<string, [string, string[], object?]> = {
     ['skipped-while-cordoned'],
   ],
   'a wait for the host after the reboot module': [play(ROLLING, DRAIN, REBOOT, 'wait_for_connection: {}', UNCORDON), ['no-check']],
+  'a test for retries that have run out': [
+    play(ROLLING, DRAIN, REBOOT, `${READY}, register: up, until: up.rc == 0, failed_when: false`, 'fail: {}, when: up is failed', UNCORDON),
+    [],
+  ],
   'an uncordon in always': [play(ROLLING, `block: ${list(DRAIN, REBOOT, READY)}, always: ${list(UNCORDON)}`), []],
   'a handler that runs after the uncordon': [
     play(

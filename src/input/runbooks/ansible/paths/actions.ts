@@ -64,7 +64,7 @@ function notify(call: Call, changes: boolean | undefined, { play }: Position): P
   return changes ? notifying : [{ kind: 'branch', arms: [{ parts: notifying }, { parts: [] }] }];
 }
 
-/** An unknown `ignore_errors` is the choice of the operator. */
+/** An `ignore_errors` that depends on a variable has its default value. */
 const ignoresErrors = (call: Call): boolean => isYes(keywordOf(call, 'ignore_errors'));
 
 function failOrAssert(call: Call, position: Position): Part[] {

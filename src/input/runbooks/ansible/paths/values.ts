@@ -92,7 +92,8 @@ export function truthAfter(condition: string, name: string, status: string, posi
   if (status === SKIPPED_STATUS) return truthIn(condition, position, at, { [name]: SKIPPED });
   const { call, changes, found } = position.reading.results.get(name)!;
   const hasFailed = status === FAILURE;
-  const failed = failsTask(call, hasFailed);
+  // Without retries left, the result is marked as failed whatever `failed_when` says (executor/task_executor.py).
+  const failed = (hasFailed && 'until' in call.task.fields) || failsTask(call, hasFailed);
   const changed = 'changed_when' in call.task.fields ? holdsFor(call, 'changed_when', {}) : hasFailed ? undefined : changes;
   const resultWith = (rc: number): OpenMapping =>
     new OpenMapping(name, (key) => mappingOf({ rc, failed, changed, skipped: false, stat: found })[key] ?? unknownValue(name));
