@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { onFiles } from '../../maintenance/shop.js';
 import { ALL_WORKERS, DRAIN, lint, loop, NOT_READY, oneLine, READY, REBOOT, UNCORDON } from './helpers.js';
+import { ansibleCase } from '../../pairs/paths/ansible.js';
 import { long } from '../../long.js';
 
 const test = suite('the assumed cluster');
@@ -49,6 +50,12 @@ test('a prompt after a reboot in the background holds the uncordon back', () => 
       item.startsWith('plan/uncordoned-too-early'),
     );
   assert.equal([isEarly(drain, reboot, 'pause:', uncordon), isEarly(drain, uncordon, reboot, 'pause:')], [false, true]);
+});
+
+test('a wait for a node that only an optional task names is no mistake', () => {
+  const { entry, files } = ansibleCase(13);
+  assert.match(files[entry], /never.*worker-1/s);
+  assert.not.ok(lint({ [entry]: files[entry], ...files }).open.some(({ mistake }) => mistake));
 });
 
 test('the commands give the distribution', () => {
