@@ -46,7 +46,7 @@ export interface StepPart {
   readonly at: Place;
   /** It sets the status. Otherwise the status stays as it is. */
   readonly canFail: boolean;
-  /** `reboot`: it returns when the host is back. */
+  /** It returns when the host is back. For a service, false stands for `--no-block`. */
   readonly isAwaited?: boolean;
   /** `unknown`: its words suggest a disruption. That chooses among unknown steps, and never protects. */
   readonly looksDisruptive?: boolean;

@@ -1,7 +1,7 @@
 /** Checks the five properties of a procedure on all its paths. See docs/development/checker.md. */
 import { uniqueBy } from '../../model/collections.js';
 import { type Place, placeKey } from '../../model/place.js';
-import { type NodeRef, type Procedure, type StepPart, stepsIn } from '../../model/procedure.js';
+import { cordons, type NodeRef, type Procedure, type StepPart, stepsIn } from '../../model/procedure.js';
 import { unlessThrows } from '../../model/values.js';
 import { afterCheck, afterPause, afterStep, type NodeState, stopsPods, withoutOpenCheck } from './lifecycle.js';
 import { keyOfNodes, type Nodes, targetsIn, withNode } from './nodes.js';
@@ -101,10 +101,16 @@ function follow(procedure: Procedure, observers: readonly Observer[]): StepPart[
 
 const keyOf = ({ property, fault, place, step }: Outcome): string => [property, fault, placeKey(place), placeKey(step.at)].join();
 
+const mayTakeNode = (step: StepPart): boolean =>
+  cordons(step) || isKnownWork(step) || (step.effect === 'unknown' && step.node !== undefined);
+
 export function checkProcedure(procedure: Procedure): Proof {
+  const steps = stepsIn(procedure.parts);
+  if (!steps.some(mayTakeNode))
+    return { outcomes: [], unexplained: steps.filter(({ effect }) => effect === 'unknown'), unread: procedure.unread };
   const observers = CHECKS.map((check) => check(procedure));
   const unexplained = unlessThrows(() => follow(procedure, observers), TooManyPaths);
-  if (!unexplained) return { outcomes: [], unexplained: [], unread: stepsIn(procedure.parts)[0]?.at };
+  if (!unexplained) return { outcomes: [], unexplained: [], unread: steps.find(mayTakeNode)!.at };
   const outcomes = observers.flatMap((observer) => observer.outcomes());
   return { outcomes: uniqueBy(outcomes, keyOf), unexplained, unread: procedure.unread };
 }

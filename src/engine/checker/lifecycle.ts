@@ -61,6 +61,7 @@ export const stopsPods = (step: StepPart, node: NodeState): boolean =>
 /** Whether work can succeed although its node does not come back. */
 function needsCheck(step: StepPart, node: NodeState): boolean {
   if (step.effect === 'unknown') return step.node !== undefined || step.looksDisruptive === true;
+  if (step.effect === 'restart-service') return step.isAwaited === false;
   if (step.effect === 'restart-runtime') return node.drain !== undefined;
   return step.effect === 'reboot' || step.effect === 'boot' || loadsKubelet(step, node);
 }
@@ -75,7 +76,7 @@ function afterWork(node: NodeState, step: StepPart, hasFailed: boolean): NodeSta
     ...node,
     work: step,
     undrainedWork: undefined,
-    isOff: leavesOff(step) || undefined,
+    isOff: leavesOff(step) || (step.effect === 'change' ? node.isOff : undefined),
     installed: loads ? undefined : node.installed,
     unread: undefined,
     unreadCheck: undefined,

@@ -2,7 +2,7 @@
  * Follows a state along every path of a procedure. Paths with the same state and status are joined, and keep what both know about the
  * variables, so the cost grows with the text (Das, Lerner and Seigle: "ESP: path-sensitive program verification in polynomial time").
  */
-import { append } from '../../model/collections.js';
+import { append, sumOf } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import {
@@ -59,6 +59,9 @@ interface Path<S> {
 /** Bounds the time for a procedure whose nodes are in many states at once. The project's own limit. */
 const MAX_PATHS = 256;
 
+/** Bounds the time for a procedure with many variables: the values of all paths, summed over all parts. The project's own limit. */
+const MAX_VALUES_VISITED = 2_000_000;
+
 export class TooManyPaths extends Error {}
 
 const withoutAnswers = (values: Values): Values => new Map([...values].filter(([name]) => !name.startsWith(QUERY)));
@@ -80,6 +83,7 @@ export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, 
   type Paths = readonly Path<S>[];
   const membersOf = representatives(parts);
   const read = rememberedIn(parts);
+  let visited = 0;
   const jumped = new Map<number, Path<S>[]>();
 
   const keyOfPath = ({ state, values }: Path<S>): string => `${values.get(STATUS)?.listed.toSorted()} ${keyOf(state)}`;
@@ -155,6 +159,8 @@ export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, 
   }
 
   function followPart(paths: Paths, part: Part, scope: Scope): Paths {
+    visited += sumOf(paths, ({ values }) => values.size);
+    if (visited > MAX_VALUES_VISITED) throw new TooManyPaths();
     switch (part.kind) {
       case 'step':
       case 'check':

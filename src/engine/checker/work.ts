@@ -83,9 +83,9 @@ export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
   function afterCheck(node: Search, { observes, node: watched }: CheckPart): Search {
     const expectsAbsence = node.hasPaused ?? named.has(watched);
     const awaitsReturn = observes === 'renewed' || observes === 'down' || (observes === 'ready' && expectsAbsence);
-    if (!awaitsReturn && observes !== 'ready') return node;
+    if (!awaitsReturn) return node;
     const step = node.isDrained && node.likeliest ? undefined : (node.likeliest ?? node.earlier);
-    noteUndrained(step, awaitsReturn ? RANKS.onNode : RANKS.disruptive);
+    noteUndrained(step, RANKS.onNode);
     return node.cordon ? node : {};
   }
 

@@ -73,6 +73,10 @@ const CASES: Record<string, [script: string, outcomes: string[], args?: string[]
     loop([DRAIN, KUBELET, 'kubectl wait "node/$n" --for=jsonpath={.status.nodeInfo.kubeletVersion}=v1.34.3', UNCORDON]),
     [],
   ],
+  'a restart that does not block': [
+    loop([DRAIN, 'ssh "$n" systemctl restart --no-block k3s-agent', READY, UNCORDON]),
+    ['check-passes-at-once@5'],
+  ],
   'a person who goes on': [loop([DRAIN, REBOOT, 'read -p "Is it back?"', UNCORDON]), []],
   'a poll that gives up in silence': [
     loop([DRAIN, REBOOT, 'sleep 60', `for i in $(seq 30); do kubectl get node "$n" | grep -qw Ready && break; sleep 5; done`, UNCORDON]),

@@ -10,10 +10,13 @@ export const putBack: PropertyCheck = ({ parts }) => {
   let strayUncordon: StepPart | undefined;
   /** The unknown work after which a check waits for the node. Other unknown work may retire it. */
   const awaited = new Set<StepPart>();
+  /** The step with which some path retires the node of a drain. */
+  const retirements = new Map<StepPart, StepPart>();
   const workOf = new Map<Outcome['place'], StepPart>();
 
   function leave({ node, values }: Visit, isEnd: boolean): void {
     const { cordon, work, isOff, hasFailed, unread, unreadCheck } = node;
+    if (cordon && isOff) retirements.set(cordon, work ?? cordon);
     if (!cordon || !work || isOff || hasFailed) return;
     workOf.set(cordon.at, work);
     // A procedure may leave its last node cordoned because that has failed a check.
@@ -28,15 +31,16 @@ export const putBack: PropertyCheck = ({ parts }) => {
     if (outcomes.holdsSomewhere(step)) return fault === 'left-cordoned' ? [outcome] : [];
     const work = workOf.get(place)!;
     const mayRetire = work.effect === 'unknown' && !awaited.has(work);
-    const unknown = strayUncordon ?? (mayRetire || work.effect === 'unread' ? work : undefined);
+    const unknown = retirements.get(step) ?? strayUncordon ?? (mayRetire || work.effect === 'unread' ? work : undefined);
     return [unknown ? { ...outcome, fault: undefined, place: unknown.at } : { ...outcome, fault: 'never-uncordoned' }];
   }
 
   return {
     step({ node, values }, step) {
-      if (step.effect !== 'uncordon' && step.effect !== 'retire') return;
-      if (node.cordon && (node.work || step.effect === 'retire')) outcomes.hold(node.cordon, values);
-      if (!node.cordon && !node.work && step.effect === 'uncordon') strayUncordon ??= step;
+      if (step.effect === 'retire' && node.cordon) retirements.set(node.cordon, step);
+      if (step.effect !== 'uncordon') return;
+      if (node.cordon && node.work) outcomes.hold(node.cordon, values);
+      if (!node.cordon && !node.work) strayUncordon ??= step;
     },
     check({ node, values }, { observes, canFail, node: watched }) {
       const { hastyUncordon, unchecked } = node;

@@ -21,7 +21,7 @@ const MAX_HOSTS = 500;
 const HOST_NAME = /^[a-z\d][\w.-]{0,252}$/i;
 const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
 
-const controlPlanePattern = lazyRegex`etcd|apiserver|kube-scheduler|controller-manager|/etc/kubernetes/(?:manifests|pki/(?!ca\.crt))|upgrade apply|certs renew|--control-plane|(?:restart|stop|start) ${serverUnits}(?![\w-])`;
+const controlPlanePattern = lazyRegex`etcd|apiserver|kube-scheduler|controller-manager|/etc/kubernetes/(?:manifests|pki/(?!ca\.crt))|upgrade apply|certs renew|--control-plane|(?:restart|stop|start) (?:-\S+ )*${serverUnits}(?![\w-])`;
 const nodeSoftwarePattern = lazyRegex`kubelet|containerd|crictl|/etc/kubernetes|${nodePrograms}|${nodeApiClients}`;
 
 const restartPattern = lazyRegex`^(?=[^]*\brestart(?:ed)?\b)[^]*\b${distributionNames}\b`;

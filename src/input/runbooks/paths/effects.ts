@@ -80,13 +80,13 @@ export function observationOf(gate: GateDocument): Observation {
   return AWAITS_VERSION.test(gate.command) ? 'renewed' : 'unknown';
 }
 
-function restartOf({ component, operation }: StepDraft): [NodeEffect, Details] {
+function restartOf({ component, operation, async }: StepDraft): [NodeEffect, Details] {
   const isOfNode = component === 'kubelet' || isRuntime(component) || distributionOn(component) !== undefined;
   if (operation === 'stop') return [isOfNode ? 'stop-service' : 'change', { alsoNeeds: 'put-back' }];
   if (!isOfNode) return ['change', { alsoNeeds: 'checked-before-next' }];
   if (operation === 'start') return ['start-service', {}];
   if (isRuntime(component)) return ['restart-runtime', {}];
-  return component === 'kubelet' ? ['restart-kubelet', {}] : ['restart-service', {}];
+  return component === 'kubelet' ? ['restart-kubelet', {}] : ['restart-service', async ? { isAwaited: false } : {}];
 }
 
 /** The effects of a step on each of its nodes. */

@@ -48,7 +48,7 @@ function unary(state: State, operator: string, operand: string): Truth {
   if (operator === '-v') return isSet(state, operand);
   if (operand === '' || (operator === '-s' && isRecordOfAbort(state, operand))) return false;
   const hasRole = state.hosts?.length === 1 && !state.session.paths;
-  const byRole = hasRole && /^-[defrs]$/.test(operator) ? hostHasFile(viewOf(state), state.hosts[0]!, operand) : undefined;
+  const byRole = hasRole && /^-[defrs]$/.test(operator) ? hostHasFile(viewOf(state), state.hosts![0]!, operand) : undefined;
   if (byRole !== undefined) return byRole;
   // A file that is not in the repository may still exist where the script runs.
   return /^-[efrsx]$/.test(operator) && readFile(state, operand) ? true : undefined;

@@ -74,6 +74,7 @@ const OTHER = 'other-value';
 
 /** The status of a test if an open variable has a value. */
 function statusWith(state: State, name: string, value: string, run: Run): Status {
+  state.session.context.spend(state.at, state.variables.size / 50);
   const index = Number(name) - 1;
   const padding = Array.from({ length: Math.max(0, index + 1 - state.args.length) }, () => OTHER);
   const changed =

@@ -1,5 +1,5 @@
 /** Where paths meet. A variable in which they differ becomes unknown, and keeps the values that it may have. */
-import { type Arm, type Branch, everyPart, type Part } from '../../../../model/procedure.js';
+import { type Arm, type Branch, type Part } from '../../../../model/procedure.js';
 import { hasUnknown, unknownValue } from '../../../../source/shell.js';
 import { fork, type State, type Status, UNKNOWN_OUTPUT, type Value } from '../state.js';
 import { arrayOf, entriesOf, mayBeEmpty } from '../variables.js';
@@ -138,9 +138,6 @@ export function endPath(state: State): void {
   recorded.add(state.jump);
 }
 
-const jumpsTo = (parts: readonly Part[], label: number): boolean =>
-  everyPart(parts).some((part) => part.kind === 'jump' && part.label === label);
-
 export function inBlock(state: State, ends: JumpKind, run: () => Status): Status {
   const { blocks } = state.recording!;
   const block: OpenBlock = { ends, arrivals: [], mayFail: false };
@@ -155,7 +152,7 @@ export function inBlock(state: State, ends: JumpKind, run: () => Status): Status
   if (block.arrivals.length > 0) meet(state, state.jump ? block.arrivals : [state, ...block.arrivals]);
   if (block.mayFail && state.status === 0) state.status = undefined;
   if (ends === 'exit') state.jump = undefined;
-  const isTarget = (block.mayFail || block.arrivals.length > 0) && jumpsTo(body, label);
+  const isTarget = block.mayFail || block.arrivals.length > 0;
   emit(state, ...(isTarget ? [{ kind: 'block', label, body } as const] : body));
   return state.status;
 }

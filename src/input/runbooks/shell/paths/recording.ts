@@ -94,6 +94,7 @@ export function partsOf(state: State, run: () => unknown): Part[] {
   const { parts } = state.recording!;
   const { length } = parts;
   run();
+  state.session.context.spend(state.at, (parts.length - length) / 20);
   return parts.splice(length);
 }
 
