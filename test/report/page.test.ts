@@ -85,7 +85,10 @@ test('nodes that are drained before the last is back count as in progress', () =
 });
 
 test('suggested commands keep the arguments of the run', () => {
-  const files = { ...filesOf([app('shop/api', [1])]), 'p.sh': 'kubectl drain worker-1 --ignore-daemonsets\nssh "$HOST" reboot\n' };
+  const files = {
+    ...filesOf([app('shop/api', [1])]),
+    'p.sh': 'set -e\nkubectl drain worker-1 --ignore-daemonsets\nssh "$HOST" reboot\nkubectl uncordon worker-1\n',
+  };
   const report = oneLine(run(files, 'lint', 'p.sh', '--fail-on', 'review-first', '--var', 'A=b').stdout.replaceAll('\\\n', ''));
   assert.match(report, /Next: premortem review p\.sh [^$]*--var A=b/);
   assert.match(report, /and run: premortem lint .*?--fail-on review-first .*?p\.sh .*?--var HOST=VALUE --var A=b/);

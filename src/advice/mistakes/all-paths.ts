@@ -55,7 +55,8 @@ function suspectOf(outcome: Outcome, { plan }: Situation): Suspect {
   const work = actions.find((one) => isAt(one, step.at)) ?? stepAt(step.at);
   const edits = editsOf(outcome, plan);
   const restsOnUnknown = step.effect === 'unknown' && fault !== 'drain-ignored';
-  const isLenient = fault === 'no-check' && step.isAwaited === true;
+  // With a cluster, unknown work is a doubt, and the person who accepts it knows whether the node needs a check.
+  const isLenient = fault === 'no-check' && (step.isAwaited === true || step.effect === 'unknown');
   return {
     ...WORDINGS[fault!],
     place,

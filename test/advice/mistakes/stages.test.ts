@@ -149,10 +149,6 @@ test('an unknown command that is followed by a wait for its node is the work', (
   assert.match(oneLine(files), 'line 4 works on a node that is not drained');
 });
 
-test('an unknown command that is given a node may be a reboot', () => {
-  assert.match(oneLine(onWorkers('./maintain.sh "$node"')), 'does line 4 reboot its node? If so, it stops a node that is not drained');
-});
-
 long(test)('the verdict names the worst mistake, and not an earlier doubt', () => {
   const files = onWorkers('ssh "$node" sudo /opt/report.sh', REBOOT, PAUSE, READY);
   assert.match(oneLine(files), /DO NOT START: line 5 stops a node that is not drained/);
