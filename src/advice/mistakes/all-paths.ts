@@ -13,6 +13,7 @@ import { pausedAndChecked } from '../catalogue/fresh-checks.js';
 import type { Situation } from './evidence/situation.js';
 import { WORDINGS } from './path-faults.js';
 import { faultsOfDrain } from './procedure/stages/drain-options.js';
+import { disrupts } from './procedure/turns.js';
 import { type Unproved, unprovedIn } from './properties.js';
 import { keyOf, type StepEdit, type Suspect } from './suspect.js';
 
@@ -82,6 +83,15 @@ function isSameFault(one: Suspect, other: Suspect): boolean {
   return places(one).some((place) => places(other).some((second) => meet(place, second)));
 }
 
+/** Nothing is proved if a simulated step that disrupts is on none of the paths. */
+function firstUnseen({ procedure }: Plan, simulated: readonly ActionStep[]): Place | undefined {
+  if (!procedure) return undefined;
+  const steps = stepsIn(procedure.parts);
+  if (steps.some(({ effect }) => effect === 'unread')) return undefined;
+  const unseen = simulated.find((one) => disrupts(one) && !one.unwritten && !steps.some(({ at }) => isAt(one, at)));
+  return unseen && placeOf(unseen, 'action');
+}
+
 export interface PathCheck {
   /** Without those that `known` has. */
   readonly suspects: (known: readonly Suspect[]) => Suspect[];
@@ -114,6 +124,6 @@ export function checkAllPaths(situation: Situation): PathCheck {
   const all = [...otherDrains.flatMap(suspectsOfOptions), ...found];
   return {
     suspects: (known) => uniqueBy(all, keyOf).filter((suspect) => !known.some((other) => isSameFault(suspect, other))),
-    unproved: unprovedIn(procedure, proof, isCompared),
+    unproved: unprovedIn(procedure, { ...proof, unread: proof.unread ?? firstUnseen(plan, simulated) }, isCompared),
   };
 }

@@ -55,6 +55,7 @@ const CASES: Record<string, [script: string, outcomes: string[], args?: string[]
   'a skipped node that stays cordoned': [loop([`${DRAIN} || continue`, ...REST]), ['skipped-while-cordoned@3']],
   'a skipped node that is put back': [loop([`${DRAIN} || { ${UNCORDON}; continue; }`, ...REST]), []],
   jobs: [loop([`(${DRAIN}; ${WORK}; ${UNCORDON}) &`]), ['concurrent@3']],
+  'services that stop together': [loop(['ssh "$n" systemctl stop k3s &']), ['drained-first?@3', 'one-at-a-time?@3']],
   'jobs in batches': [
     loop([`(${DRAIN}; ${WORK}; ${UNCORDON}) &`, '(( ++i % 2 )) || wait']),
     ['one-at-a-time?@2', 'skipped-while-cordoned@3'],

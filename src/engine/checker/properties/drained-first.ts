@@ -55,6 +55,7 @@ export const drainedFirst: PropertyCheck = ({ parts }) => {
           (node.unread?.effect === 'unread' ? node.unread : undefined);
         outcomes.add(unread ? { place: unread.at, step } : { fault: 'drain-ignored', place: node.cordon!.at, step }, values);
       } else if (stopsPods(step, node) || isMeantForDrain(node, step)) outcomes.add({ ...undrained(visit, step), step }, values);
+      else if (step.effect === 'stop-service') outcomes.add({ place: step.at, step }, values);
     },
     outcomes: () => outcomes.all().flatMap(settled),
   };

@@ -4,6 +4,7 @@ import { type NodeState, stopsPods } from '../lifecycle.js';
 import { UNLISTED } from '../members.js';
 import type { PropertyCheck, Visit } from '../observer.js';
 import { collectOutcomes, type Outcome } from '../outcomes.js';
+import { isKnownWork } from '../work.js';
 
 /** Whether two named nodes are too many depends on the cluster. A list that the text does not give may be all of them. */
 const areTooMany = (names: readonly NodeRef[]): boolean => names.length > 2 || UNLISTED.every((name) => names.includes(name));
@@ -46,7 +47,11 @@ export const oneAtATime: PropertyCheck = ({ parts }) => {
       const { node, values } = visit;
       if (step.effect === 'uncordon' && node.cordon) undone.add(node.cordon);
       const stops = step.effect !== 'shutdown' && stopsPods(step, node) && (isWork || step.effect !== 'unknown');
-      if (!stops && !(isWork && node.drain === 'done' && step.effect !== 'shutdown')) return;
+      const takes = stops || (isWork && node.drain === 'done' && step.effect !== 'shutdown');
+      // Whether services may stop together, or hosts that stay down, depends on their roles.
+      if (!takes && isKnownWork(step) && job && together(visit, (other) => other.job !== undefined).length > 1)
+        outcomes.add({ place: job, step }, values);
+      if (!takes) return;
       if (job) takeNode(visit, step, job);
       else if (batch) outcomes.add({ place: batch, step }, values);
       else if (node.drain === 'done' && !node.work) workInBatch(visit, step, node.cordon!);

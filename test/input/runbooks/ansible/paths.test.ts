@@ -52,6 +52,10 @@ const CASES: Record<string, [string, string[], object?]> = {
     ['drain-ignored'],
   ],
   'hosts that are not known to be nodes': [play('databases', REBOOT), []],
+  'a mistake behind the vars of a block': [
+    play(ROLLING, `block: ${list(REBOOT, READY)}, vars: { apply: false }, when: apply`),
+    ['no-drain'],
+  ],
   'a mistake behind a default': [play(`${ROLLING}, vars: { apply: false }`, `${REBOOT}, when: apply`, READY), ['no-drain']],
   'a value that the call fixes': [play(ROLLING, `${REBOOT}, when: apply | bool`, READY), [], { args: ['-e', 'apply=false'] }],
   'a mistake behind a tag': [play(ROLLING, `${REBOOT}, tags: [never, apply]`, READY), ['no-drain']],

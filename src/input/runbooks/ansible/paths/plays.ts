@@ -63,7 +63,9 @@ const stopsHost = ({ effect }: StepPart): boolean => effect === 'reboot' || effe
 
 const showsNode = (parts: readonly Part[]): boolean =>
   everyPart(parts).some((part) =>
-    part.kind === 'step' ? /cordon|drain|kubelet/.test(part.effect) : part.kind === 'check' && part.observes === 'ready',
+    part.kind === 'step'
+      ? /cordon|drain|kubelet|restart-service|install-release/.test(part.effect)
+      : part.kind === 'check' && part.observes === 'ready',
   );
 
 /** `members` stands for a single host if nothing shows that the play has several. */

@@ -35,6 +35,8 @@ function isFixed(name: string, { scope, target }: Position): boolean {
   if (Object.hasOwn(scope.batch.run.extraVariables, name) || OF_THE_CALL.test(name)) return true;
   if (Object.hasOwn(target.loopVariables, name)) return standInsIn(textOf(target.loopVariables[name])).length === 0;
   const layer = [...scope.variables, ...scope.parameters].findLast((own) => Object.hasOwn(own, name));
+  // A `vars` that turns tasks off is there to be overridden, unlike the parameter of an include.
+  if (layer?.[name] === false && !scope.parameters.includes(layer)) return false;
   return layer !== undefined && !isTemplate(textOf(layer[name])) && !scope.batch.run.host(target.host).facts.has(name);
 }
 
