@@ -11,7 +11,7 @@ export interface NodeState {
   readonly work?: StepPart | undefined;
   /** It is down or stopped, and no step has started it. */
   readonly isOff?: true | undefined;
-  /** A step or a check has failed since it was taken. */
+  /** A step or a check has failed since it was taken, or last seen healthy. */
   readonly hasFailed?: true | undefined;
   /** A step since the drain or the work that may have done anything. */
   readonly unread?: StepPart | undefined;
@@ -86,8 +86,13 @@ function afterWork(node: NodeState, step: StepPart, hasFailed: boolean): NodeSta
   return { ...worked, ...CHECKED, unchecked: step, paused: wasAway ? STALE_SECONDS : 0 };
 }
 
-function afterUncordon({ drain, work, unchecked, paused, weakCheck, failedCheck, ...node }: NodeState, step: StepPart): NodeState {
-  const uncordon = drain === 'done' && !work && !node.unread && !node.undrainedWork ? step : undefined;
+/** It is drained, and nothing has been done to it. At a prompt, a person may have done anything. */
+export const isIdle = ({ drain, work, unread, unreadCheck }: NodeState): boolean =>
+  drain === 'done' && !work && !unread && unreadCheck?.observes !== 'person';
+
+function afterUncordon(before: NodeState, step: StepPart): NodeState {
+  const { drain, unchecked, paused, weakCheck, failedCheck, ...node } = before;
+  const uncordon = isIdle(before) && !node.undrainedWork ? step : undefined;
   const open = unchecked && { unchecked, paused, weakCheck, failedCheck, unread: node.unread, unreadCheck: node.unreadCheck };
   const isHasty = unchecked && drain && paused! < STALE_SECONDS && !(weakCheck ?? failedCheck ?? node.unread ?? node.unreadCheck);
   return { ...open, uncordon, hastyUncordon: isHasty ? step : undefined, job: node.job };
@@ -101,7 +106,7 @@ export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean,
       return hasFailed ? node : { ...node, cordon: node.cordon ?? step };
     case 'drain': {
       const drain = hasFailed && node.drain !== 'done' ? 'failed' : 'done';
-      const cleared = { unread: undefined, unreadCheck: undefined, uncordon: undefined, cordonQuery: undefined };
+      const cleared = { unread: undefined, unreadCheck: undefined, uncordon: undefined };
       const earlier = node.drain ? {} : { undrainedWork: node.work, work: undefined };
       return { ...node, ...cleared, ...earlier, cordon: step, drain, hasFailed: hasFailed || undefined };
     }
@@ -143,9 +148,11 @@ const SHOWS_HEALTH: readonly CheckPart['observes'][] = ['ready', 'renewed'];
 
 export function afterCheck(before: NodeState, check: CheckPart, hasFailed: boolean): NodeState {
   const { observes } = check;
-  if (observes === 'outcome') return before.drain === 'failed' || before.failedCheck ? { ...before, unreadCheck: check } : before;
+  if (observes === 'outcome') return before.hasFailed || before.failedCheck ? { ...before, unreadCheck: check } : before;
+  if (observes === 'person' && before.uncordon) return { ...before, uncordon: undefined };
   if (observes === 'cordon' && !before.cordon && !before.unchecked) return { ...before, cordonQuery: check };
-  const node: NodeState = hasFailed && before.cordon ? { ...before, hasFailed } : before;
+  const isHealthy = !hasFailed && before.drain === 'done' && SHOWS_HEALTH.includes(observes);
+  const node: NodeState = before.cordon ? { ...before, hasFailed: hasFailed || (isHealthy ? undefined : before.hasFailed) } : before;
   if (!node.unchecked) return node.cordon && !SHOWS_HEALTH.includes(observes) ? { ...node, unreadCheck: check } : node;
   // A wait for the node to go down has taken its time even if it fails.
   if (observes === 'down') return { ...node, paused: STALE_SECONDS };

@@ -108,6 +108,16 @@ const CASES: Record<string, [script: string, outcomes: string[], args?: string[]
   'a release that is only started': [loop([DRAIN, RKE2, 'ssh "$n" systemctl start rke2-server', UNCORDON]), ['never-loaded@4']],
   'a release that is restarted': [loop([DRAIN, RKE2, 'ssh "$n" systemctl restart rke2-server', READY, UNCORDON]), []],
 
+  'a node that was cordoned before': [
+    loop(['was=$(kubectl get node "$n" -o jsonpath={.spec.unschedulable})', DRAIN, WORK, `[ "$was" = true ] || ${UNCORDON}`]),
+    [],
+  ],
+  'a list of failures that ends the loop': [
+    loop(['[ ${#failed[@]} -eq 0 ] || break', `${DRAIN} || { failed+=("$n"); continue; }`, ...REST], 'set -e; failed=()'),
+    ['one-at-a-time?@3'],
+  ],
+  'a function of a missing library': [loop([`${DRAIN} || die`, ...REST], 'source /opt/lib.sh'), ['drained-first?@3']],
+  'a menu': [`n=$1; select c in a b c; do case $c in a) ${DRAIN} ;; b) ${REBOOT} ;; c) ${UNCORDON} ;; esac; done`, []],
   'a script of waves': ['while premortem waves --next; do :; done', ['unread@1']],
 };
 

@@ -1,6 +1,6 @@
 /** Work that can stop the pods of a node follows a drain of that node that succeeded. */
 import { cordons, type StepPart, stepsIn } from '../../../model/procedure.js';
-import { type NodeState, stopsPods } from '../lifecycle.js';
+import { isIdle, type NodeState, stopsPods } from '../lifecycle.js';
 import { cordonedRefs } from '../nodes.js';
 import type { PropertyCheck, Visit } from '../observer.js';
 import { collectOutcomes, type Outcome } from '../outcomes.js';
@@ -42,8 +42,7 @@ export const drainedFirst: PropertyCheck = ({ parts }) => {
   return {
     step(visit, step, isWork) {
       const { node, values } = visit;
-      const isIdle = node.drain === 'done' && !node.work && !node.unread && node.unreadCheck?.observes !== 'person';
-      if (step.effect === 'uncordon' && isIdle && node.undrainedWork)
+      if (step.effect === 'uncordon' && isIdle(node) && node.undrainedWork)
         outcomes.add({ fault: 'drained-late', place: node.cordon!.at, step: node.undrainedWork }, values);
       if (!isWork && !stopsPods(step, node)) return;
       if (step.effect === 'unknown' && !isWork) return;

@@ -57,7 +57,8 @@ export const oneAtATime: PropertyCheck = ({ parts }) => {
       else if (node.drain === 'done' && !node.work) workInBatch(visit, step, node.cordon!);
     },
     next({ node, values }, { effect }) {
-      const { cordon, drain, work, job, unread, failedCheck } = node;
+      const { cordon, drain, work, job, unreadCheck, failedCheck } = node;
+      const unread = node.unread ?? (unreadCheck?.observes === 'outcome' ? unreadCheck : undefined);
       if (!cordon || job || !drain || effect !== 'drain') return;
       if (drain === 'done' && !work && !node.hasFailed) ofBatches.add(cordon);
       else if (node.hasFailed && !failedCheck && !node.isOff)

@@ -22,7 +22,9 @@ export const putBack: PropertyCheck = ({ parts }) => {
     // A procedure may leave its last node cordoned because that has failed a check.
     const unknown = unread ?? (isEnd ? unreadCheck : undefined);
     if (unknown) outcomes.add({ place: unknown.at, step: cordon }, values);
-    if (!unread) outcomes.add({ fault: unknown ? 'never-uncordoned' : 'left-cordoned', place: cordon.at, step: cordon }, values);
+    // A node that was cordoned before the run is meant to stay so.
+    const mayBeMeant = unknown ?? node.cordonQuery;
+    if (!unread) outcomes.add({ fault: mayBeMeant ? 'never-uncordoned' : 'left-cordoned', place: cordon.at, step: cordon }, values);
   }
 
   function settled(outcome: Outcome): Outcome[] {

@@ -18,6 +18,7 @@ import type { RunbookStep } from '../../runbook.js';
 import { withEffect } from '../../stated-effects.js';
 import type { Output } from '../../text/evaluation.js';
 import { FILTERS } from '../../text/filters.js';
+import { findScript } from '../calls.js';
 import { isLogging } from '../effects.js';
 import { viewOf } from '../observations.js';
 import { query } from '../queries.js';
@@ -118,6 +119,11 @@ function queryCheck(state: State, site: Site): Part[] {
   return [check(observes, site.mentioned ?? site.host, { ...site, canFail: false })];
 }
 
+function withFunctions(state: State, name: string, parts: readonly Part[]): readonly Part[] {
+  if (!notesOf(state).lacksLibrary || state.hosts || /[./]/.test(name)) return parts;
+  return parts.map((part) => (part.kind === 'step' && part.effect === 'unknown' ? { ...part, effect: 'unread' } : part));
+}
+
 export function followProgram(state: State, command: SimpleCommand): Status {
   const { words } = command;
   const text = formatCommand(command);
@@ -136,7 +142,9 @@ export function followProgram(state: State, command: SimpleCommand): Status {
     ...affects,
     ...(affects.nodes && { nodes: affects.nodes.map((node) => (node === STAND_IN ? site.host! : node)) }),
   };
-  const parts = stated ? partsOfStep({ action: 'run', affects: stated }, site) : partsOfCommand(text, site);
+  const parts = stated
+    ? partsOfStep({ action: 'run', affects: stated }, site)
+    : withFunctions(state, words[0]!, partsOfCommand(text, site));
   if (!stated && needsSimulation(state, text, parts))
     emit(state, { kind: 'step', effect: 'other', at: site.at, canFail: false, needsSimulation: true });
   if (parts.length > 0) record(state, parts);
@@ -209,6 +217,7 @@ function runRecorded(state: State, command: SimpleCommand, run: (command: Simple
   // Each line of an unknown input is one item.
   if (program === 'xargs' || program === 'parallel')
     leaveInput(state, inputOf(state)?.replaceAll(UNKNOWN_OUTPUT, unknownValue('item')) ?? '');
+  if ((program === 'source' || program === '.') && !findScript(state, args[0] ?? '')) notesOf(state).lacksLibrary = true;
   const builtin = lookUp(BUILTINS, program);
   if (builtin) return builtin(state, args, () => run(command));
   if (!lookUp(TOOLS, program) && !OTHER_RUNNERS.has(program)) return run(command);

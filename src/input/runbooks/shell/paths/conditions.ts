@@ -70,7 +70,10 @@ function isOpen(state: State, name: string, text: string): boolean {
 }
 
 /** Stands for every value that a condition does not name. */
-const OTHER = 'other-value';
+const OTHER = '987654';
+
+/** A few values do not show the result of an inequality, and arithmetic may assign. */
+const NEEDS_ALL_VALUES = /\s-[gl][te]\s|[<>%]|\(\(.*(?:[^=!]=[^=]|\+\+|--)/;
 
 /** The status of a test if an open variable has a value. */
 function statusWith(state: State, name: string, value: string, run: Run): Status {
@@ -86,7 +89,7 @@ function statusWith(state: State, name: string, value: string, run: Run): Status
 function testByValue(state: State, name: string, text: string, run: Run): boolean {
   const words = text.replaceAll(/\$\{?\w+(?::?-)?/g, ' ').match(/[\w.-]+/g) ?? [];
   const constants = namesIn(text).flatMap((other) => (other === name ? [] : (valueText(state, other) ?? [])));
-  const values = [...new Set(['', ...words, ...constants])];
+  const values = [...new Set(['', '0', '1', ...words, ...constants])];
   const otherwise = statusWith(state, name, OTHER, run);
   const decisive = values
     .map((value) => ({ value, status: statusWith(state, name, value, run) }))
@@ -115,7 +118,7 @@ export function followTest(state: State, node: Executable, run: Run): Status {
   const open = names.filter((name) => isOpen(state, name, text));
   const isPlain = !SUBSTITUTES.test(text) && !TESTS_FILE.test(text);
   if (isPlain) notesOf(state).comparisons.push(names);
-  const isSettable = node.type !== 'ArithmeticCommand' && !(text.includes('$#') && hasOpenEnd(state.args));
+  const isSettable = !NEEDS_ALL_VALUES.test(text) && !(text.includes('$#') && hasOpenEnd(state.args));
   if (isPlain && isSettable && open.length === 1 && testByValue(state, open[0]!, text, run)) return undefined;
   const own = run(state);
   // A default hides no path.

@@ -1,5 +1,6 @@
 /** The body of a loop is read for one unknown item. It is read twice: first to see which variables an earlier iteration may have changed. */
 import {
+  type Arm,
   assign,
   cordons,
   type Each,
@@ -210,6 +211,15 @@ function readLoop(state: State, loop: Loop, seen: Survey): Status {
   return scoped(state, { seconds: Number.NaN }, () => inBlock(state, 'break', read));
 }
 
+/** One answer drains and another uncordons, so the order of the steps is the operator's. */
+function isMenu(parts: readonly Part[]): boolean {
+  const drains = (arm: Arm): boolean => stepsIn(arm.parts).some(cordons);
+  const uncordons = (arm: Arm): boolean => stepsIn(arm.parts).some(({ effect }) => effect === 'uncordon');
+  const separatesThem = (arms: readonly Arm[]): boolean =>
+    arms.some((arm) => drains(arm) && !uncordons(arm)) && arms.some((arm) => uncordons(arm) && !drains(arm));
+  return everyPart(parts).some((part) => part.kind === 'branch' && part.on !== STATUS && separatesThem(part.arms));
+}
+
 /** The survey of an outer loop needs no second reading of an inner one. */
 function adoptSurvey(state: State, loop: Loop, seen: Survey): Status {
   const nodes = nodesOf(state, loop, seen.parts, seen);
@@ -228,6 +238,10 @@ export function followLoop(state: State, node: LoopNode): Status {
   const notes = notesOf(state);
   if (seen.isStale) {
     emit(state, check('old-value', undefined, { at: placeAt(loop.at), host: undefined, canFail: false }));
+    return 0;
+  }
+  if ((node.type === 'Select' || !hasList(state, loop)) && isMenu(seen.parts)) {
+    emit(state, { kind: 'step', effect: 'unread', at: placeAt(loop.at), canFail: false });
     return 0;
   }
   if (state.recording!.isSurvey) return adoptSurvey(state, loop, seen);

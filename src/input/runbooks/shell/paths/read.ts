@@ -62,6 +62,8 @@ const assigned: PathReader['assigned'] = (state, name) => {
   const readsFact = READS_CLOCK.test(text) || namesIn(text).some((other) => notes.facts.has(other));
   notes.facts[!recording!.isChosen || hasReadFacts(state) || readsFact ? 'add' : 'delete'](name);
   notes.assignments.push({ name, isFresh: FRESH.test(text), isCounted });
+  const accumulates = text.includes(`${name}+=`) || (text.startsWith(`${name}=`) && namesIn(text).includes(name));
+  if (accumulates && !recording!.isChosen) notes.outcomes.add(name);
   notes.defaults.delete(name);
   const value = scalarOf(state, name) ?? '';
   const alternatives = new Map(recording!.alternatives);
@@ -215,6 +217,7 @@ const emptyNotes = (): Notes => ({
   factReads: 0,
   calls: 0,
   isCordoned: false,
+  lacksLibrary: false,
 });
 
 /** Such a script gets its steps from the cluster while it runs. */

@@ -57,6 +57,8 @@ export interface Notes {
   factReads: number;
   calls: number;
   isCordoned: boolean;
+  /** A sourced file is missing, so an unknown name may be a function that exits. */
+  lacksLibrary: boolean;
 }
 
 type Run = (state: State) => Status;
