@@ -1,11 +1,13 @@
 /** Reads all paths of a runbook once, without a cluster. */
 import { namesInventedObject } from '../../../model/assumed-cluster.js';
 import type { Inventory } from '../../../model/inventory.js';
+import type { Place } from '../../../model/place.js';
 import { everyPart, type Procedure } from '../../../model/procedure.js';
 import { firstLine } from '../../../source/lines.js';
 import { overlaps } from '../../read/explain/problem.js';
 import type { Input } from '../../read/fragment.js';
 import { createContext, LIMITS } from '../context.js';
+import { leavesOf } from '../groups.js';
 import type { Runbook } from '../open.js';
 import { placeAt } from '../problems.js';
 import { type RunbookContext, RunbookError, type RunbookProblem } from '../runbook.js';
@@ -49,7 +51,10 @@ export function withOtherPaths(
   const steps = parts.filter((part) => part.kind === 'step');
   const destructive = steps.filter(({ needsSimulation, alsoNeeds }) => needsSimulation ?? alsoNeeds).map(({ at }) => at);
   if (destructive.length === 0 || !(assumed || parts.some((part) => part.kind === 'branch' && part.isChoice))) return problems;
-  const isOnOtherPath = ({ at, isUnreached }: RunbookProblem): boolean =>
-    isUnreached === true && destructive.some((place) => overlaps(place, placeAt(at)));
+  const simulated = problems.flatMap(({ recovery }) => leavesOf(recovery?.steps ?? [])).map(({ at }) => placeAt(at));
+  const isOnOtherPath = ({ at, isUnreached }: RunbookProblem): boolean => {
+    const isHere = (place: Place): boolean => overlaps(place, placeAt(at));
+    return isUnreached === true && destructive.some(isHere) && !simulated.some(isHere);
+  };
   return problems.map((problem) => (isOnOtherPath(problem) ? { ...problem, ...ON_OTHER_PATH } : problem));
 }

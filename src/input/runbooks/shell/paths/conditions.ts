@@ -85,6 +85,13 @@ function statusWith(state: State, name: string, value: string, run: Run): Status
   return scoped(state, { ...changed, recording: undefined }, () => run(state));
 }
 
+/** The status of a test whatever these variables hold, if the rest of it decides. */
+function statusWithUnknown(state: State, names: readonly string[], run: Run): Status {
+  const variables = new Map(state.variables);
+  for (const name of names) variables.set(name, unknownValue(name));
+  return scoped(state, { variables, recording: undefined }, () => run(state));
+}
+
 /** Records a test of one open variable by the values that decide it. False if its words do not show them. */
 function testByValue(state: State, name: string, text: string, run: Run): boolean {
   const words = text.replaceAll(/\$\{?\w+(?::?-)?/g, ' ').match(/[\w.-]+/g) ?? [];
@@ -122,7 +129,8 @@ export function followTest(state: State, node: Executable, run: Run): Status {
   if (isPlain && isSettable && open.length === 1 && testByValue(state, open[0]!, text, run)) return undefined;
   const own = run(state);
   // A default hides no path.
-  const status = open.some((name) => valueOf(state, name) === undefined) ? undefined : own;
+  const unset = open.filter((name) => valueOf(state, name) === undefined);
+  const status = unset.length === 0 || (isPlain && own !== undefined && own === statusWithUnknown(state, unset, run)) ? own : undefined;
   const readsInput = open.length > 0 || text.includes('$#');
   const isChoice =
     isPlain &&
