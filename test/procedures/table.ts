@@ -32,12 +32,20 @@ const AGENT_BALANCER = {
     'If a server stops abruptly, a kubelet needs 45s to notice, and the load balancer of its agent then tries that server for 10s (rancher/rke2#6376).',
 };
 
+const UNCHECKED = { 'plan/no-wait': 'The source is written for a person. As a loop, it goes on after a kubelet that does not start.' };
+
 export const PROCEDURES: readonly Procedure[] = [
-  { script: 'kubeadm-minor-upgrade', cluster: 'kubeadm', twin: withoutLines('kubectl drain', 'upgrade/kubelet-in-place') },
-  { script: 'kubeadm-patch-upgrade', cluster: 'kubeadm', twin: withoutLines('kubectl uncordon', 'outage/drain-blocked') },
+  {
+    script: 'kubeadm-minor-upgrade',
+    cluster: 'kubeadm',
+    harms: UNCHECKED,
+    twin: withoutLines('kubectl drain', 'upgrade/kubelet-in-place'),
+  },
+  { script: 'kubeadm-patch-upgrade', cluster: 'kubeadm', harms: UNCHECKED, twin: withoutLines('kubectl uncordon', 'outage/drain-blocked') },
   {
     script: 'kubeadm-upgrade-by-node',
     cluster: 'kubeadm',
+    harms: UNCHECKED,
     twin: replacing('a worker before the last servers', 'cp-2 cp-3 worker-1', 'worker-1 cp-2 cp-3', 'kubelet/newer-than-apiserver'),
   },
   {
@@ -47,6 +55,7 @@ export const PROCEDURES: readonly Procedure[] = [
     harms: {
       'kubelet/newer-than-apiserver': 'Each new kubelet of a server reaches an older API server, as in kubernetes#127316.',
       'plan/wrong-order': 'That order is the cause.',
+      'plan/no-wait': 'Nothing checks a node after its kubelet is upgraded.',
     },
   },
   { script: 'kubeadm-certificates', cluster: 'kubeadm', twin: withoutLines('sudo mv', 'certificate/renewed-not-loaded') },

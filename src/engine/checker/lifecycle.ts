@@ -121,9 +121,18 @@ export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean,
       return node.isOff ? afterWork(node, step, hasFailed) : node;
     case 'boot':
       return afterWork(node, step, hasFailed);
-    default:
-      if (step.effect === 'unread' || (step.effect === 'unknown' && !isWork))
-        return { ...node, unread: step, work: isWork ? step : node.work };
+    case 'unread':
+      return { ...node, unread: step, work: isWork ? step : node.work };
+    case 'unknown':
+      return isWork ? afterWork(node, step, hasFailed) : { ...node, unread: step };
+    case 'change':
+    case 'other':
+    case 'reboot':
+    case 'restart-kubelet':
+    case 'restart-runtime':
+    case 'restart-service':
+    case 'shutdown':
+    case 'stop-service':
       return isWork || isKnownWork(step) ? afterWork(node, step, hasFailed) : node;
   }
 }
@@ -138,7 +147,12 @@ function afterPassing(node: NodeState, check: CheckPart): NodeState {
       return isStale ? { ...node, weakCheck: node.weakCheck ?? check } : withoutOpenCheck(node);
     case 'nothing':
       return { ...node, weakCheck: node.weakCheck ?? check };
-    default:
+    case 'cordon':
+    case 'down':
+    case 'host':
+    case 'old-value':
+    case 'outcome':
+    case 'unknown':
       // A step that returns when its host is back has already seen that host answer.
       return check.observes === 'host' && node.unchecked!.isAwaited ? node : { ...node, unreadCheck: check };
   }

@@ -86,7 +86,7 @@ export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, 
   let visited = 0;
   const jumped = new Map<number, Path<S>[]>();
 
-  const keyOfPath = ({ state, values }: Path<S>): string => `${values.get(STATUS)?.listed.toSorted()} ${keyOf(state)}`;
+  const keyOfPath = ({ state, values }: Path<S>): string => `${values.get(STATUS)?.listed.toSorted().join()} ${keyOf(state)}`;
 
   function joined(paths: Paths): Paths {
     if (paths.length < 2) return paths;

@@ -17,6 +17,7 @@ const DRAIN = kubectl('drain {{ inventory_hostname }} --ignore-daemonsets');
 const UNCORDON = kubectl('uncordon {{ inventory_hostname }}');
 const READY = kubectl('wait --for=condition=Ready node/{{ inventory_hostname }} --timeout=10m');
 const RESTART = 'service: { name: kubelet, state: restarted }';
+const PAUSE = 'pause: { seconds: 90 }';
 const AT_ONCE = 'become: true';
 
 const placesOf = (findings): string[] =>
@@ -52,7 +53,7 @@ long(test)('a package that restarts nothing may be installed in advance', () => 
 });
 
 long(test)('such a package is no mistake on a drained node', () => {
-  const tasks = [DRAIN, 'command: kubeadm upgrade node', packages('1.26.3-00'), RESTART, READY, UNCORDON];
+  const tasks = [DRAIN, 'command: kubeadm upgrade node', packages('1.26.3-00'), RESTART, PAUSE, READY, UNCORDON];
   assert.equal(mistakesOf(playbook(play('workers', 'serial: 1', ...tasks))), []);
 });
 
@@ -83,7 +84,7 @@ long(test)('an invalid drain protects nothing', () => {
 
 long(test)('the command module joins lines, and takes a semicolon for text', () => {
   const found = (text: string) =>
-    mistakesOf(playbook(play('workers', 'serial: 1', DRAIN, `command: ${JSON.stringify(text)}`, READY, UNCORDON)));
+    mistakesOf(playbook(play('workers', 'serial: 1', DRAIN, `command: ${JSON.stringify(text)}`, PAUSE, READY, UNCORDON)));
   for (const text of ['systemctl daemon-reload\nsystemctl restart kubelet', 'systemctl daemon-reload; systemctl restart kubelet'])
     assert.equal(found(text), ['plan/invalid-command plan.yml:5']);
   for (const text of ['systemctl restart\nkubelet', 'sh -c "sync; sync"', 'find /tmp/old -exec rm {} \\; -print'])

@@ -79,7 +79,7 @@ long(test)('a script that is given its node is linted for one, and --var overrul
   const files = script('kubectl cordon "$NODE"', 'ssh "$NODE" sudo reboot');
   const result = lint(files);
   assert.match(result.cluster, 'nodes are filled in for $NODE');
-  assert.equal(result.items, ['plan/no-drain:2']);
+  assert.equal(result.items, ['plan/no-drain:2', 'plan/not-undone:2']);
   assert.equal(nodesOf(lint(files, '--var', 'NODE=worker-7')), ['worker-7']);
 });
 

@@ -12,7 +12,8 @@ export type Label = Partial<Record<Property, string>>;
 
 export const brokenIn = (label: Label): Property[] => (Object.keys(label) as Property[]).sort();
 
-export const agrees = ({ mistake }: Case, label: Label): boolean => String(brokenIn(label)) === String(INTENDED[mistake].toSorted());
+export const agrees = ({ mistake }: Case, label: Label): boolean =>
+  String(brokenIn(label)) === String(INTENDED[mistake].toSorted((a, b) => a.localeCompare(b)));
 
 /** Only a short name can select a stand-in for a module. Retries need no real delay. */
 const forStandIns = (playbook: string) => playbook.replace(/^( *)\w+\.\w+\.(\w+):/gm, '$1$2:').replace(/ delay: \d+/g, ' delay: 0');

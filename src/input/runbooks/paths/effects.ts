@@ -125,9 +125,24 @@ function effectsOf(draft: StepDraft): [NodeEffect, Details][] {
     case 'surge':
     case 'disconnect':
       return [['unread', {}]];
-    default:
-      return [];
+    case undefined:
+    case 'add':
+    case 'apply':
+    case 'backup':
+    case 'configure':
+    case 'defrag':
+    case 'failover':
+    case 'gate':
+    case 'label':
+    case 'lb-config':
+    case 'lb-connections':
+    case 'rollout':
+    case 'run':
+    case 'scale':
+    case 'wait':
+      break;
   }
+  return [];
 }
 
 /** A comment or a plan has said what the command stops. */
@@ -219,7 +234,14 @@ function partsOfCall(call: Call, text: string, outer: Site): Part[] {
       return [step('unread', undefined, site)];
     case 'download-installer':
       return [];
-    default:
+    case 'delete':
+    case 'inert':
+    case 'install-packages':
+    case 'log':
+    case 'read-only':
+    case 'stop-containers':
+    case 'uninstall':
+    case 'unknown':
       return isReadOnlyCall(call) && AWAITS_VERSION.test(text) ? [check('renewed', mentioned, site)] : otherParts(call, site);
   }
 }

@@ -133,7 +133,10 @@ export function followProgram(state: State, command: SimpleCommand): Status {
   print(state, `${UNKNOWN_OUTPUT}\n`);
   const site = siteOf(state, words.slice(1), true);
   // Its refusal is a mistake of its own.
-  if (isRefused(text)) return void record(state, [{ kind: 'step', effect: 'unread', at: site.at, canFail: true }]);
+  if (isRefused(text)) {
+    record(state, [{ kind: 'step', effect: 'unread', at: site.at, canFail: true }]);
+    return undefined;
+  }
   const written: RunbookStep = { at: state.at, document: { action: 'run', command: text, ...(state.hosts && { nodes: state.hosts }) } };
   const { affects } = state.statedEffect
     ? withEffect(written, state.statedEffect, state.session.context.inventory).document

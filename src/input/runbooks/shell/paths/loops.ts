@@ -104,7 +104,10 @@ function survey(state: State, loop: Loop): Survey {
   const starts = { assignments: notes.assignments.length, comparisons: notes.comparisons.length };
   const blocks = state.recording!.blocks.map((block) => ({ ...block, arrivals: [] }));
   const after = fork(state, { recording: continued(state, { blocks, isSurvey: true }) });
-  inBlock(after, 'break', () => void emit(after, ...readAnyIteration(after, loop)));
+  inBlock(after, 'break', () => {
+    emit(after, ...readAnyIteration(after, loop));
+    return undefined;
+  });
   const { parts } = after.recording!;
   const assignments = notes.assignments.slice(starts.assignments);
   const assigned = new Set(assignments.map(({ name }) => name));

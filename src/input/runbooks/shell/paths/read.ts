@@ -177,7 +177,14 @@ function followNode(state: State, node: Executable, run: Run): Status {
     case 'ArithmeticFor':
     case 'While':
       return scoped(state, { isTyped: false }, () => followLoop(state, node));
-    default:
+    case 'AndOr':
+    case 'BraceGroup':
+    case 'CompoundList':
+    case 'Coproc':
+    case 'Function':
+    case 'If':
+    case 'Redirected':
+    case 'Subshell':
       return run(state);
   }
 }
