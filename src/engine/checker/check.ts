@@ -42,7 +42,7 @@ const leftBehind = (node: NodeState): NodeState =>
   node.cordon || node.isOff ? withoutOpenCheck(node) : { job: node.job, installed: node.installed };
 
 /** Returns the steps that are `unexplained`. */
-function follow(procedure: Procedure, observers: readonly Observer[]): StepPart[] {
+function follow(procedure: Procedure, observers: readonly Observer[], followsFailure: boolean): StepPart[] {
   const { parts } = procedure;
   const work = workIn(parts);
   const targetsOf = targetsIn(parts);
@@ -95,7 +95,7 @@ function follow(procedure: Procedure, observers: readonly Observer[]): StepPart[
     }
   }
 
-  followPaths<State>(parts, { initial: new Map(), keyOf: keyOfNodes, after });
+  followPaths<State>(parts, { initial: new Map(), keyOf: keyOfNodes, after, followsFailure: () => followsFailure });
   return [...unexplained];
 }
 
@@ -104,13 +104,22 @@ const keyOf = ({ property, fault, place, step }: Outcome): string => [property, 
 const mayTakeNode = (step: StepPart): boolean =>
   cordons(step) || isKnownWork(step) || (step.effect === 'unknown' && step.node !== undefined);
 
+/** Undefined if there are too many paths. */
+function proofOf(procedure: Procedure, followsFailure: boolean): Proof | undefined {
+  const observers = CHECKS.map((check) => check(procedure));
+  const unexplained = unlessThrows(() => follow(procedure, observers, followsFailure), TooManyPaths);
+  if (!unexplained) return undefined;
+  const outcomes = observers.flatMap((observer) => observer.outcomes());
+  return { outcomes: uniqueBy(outcomes, keyOf), unexplained, unread: procedure.unread };
+}
+
 export function checkProcedure(procedure: Procedure): Proof {
   const steps = stepsIn(procedure.parts);
   if (!steps.some(mayTakeNode))
     return { outcomes: [], unexplained: steps.filter(({ effect }) => effect === 'unknown'), unread: procedure.unread };
-  const observers = CHECKS.map((check) => check(procedure));
-  const unexplained = unlessThrows(() => follow(procedure, observers), TooManyPaths);
-  if (!unexplained) return { outcomes: [], unexplained: [], unread: steps.find(mayTakeNode)!.at };
-  const outcomes = observers.flatMap((observer) => observer.outcomes());
-  return { outcomes: uniqueBy(outcomes, keyOf), unexplained, unread: procedure.unread };
+  const proof = proofOf(procedure, true);
+  if (proof) return proof;
+  // Jobs multiply the states of their nodes, and are a mistake without any failure.
+  const outcomes = proofOf(procedure, false)?.outcomes.filter(({ fault }) => fault === 'concurrent') ?? [];
+  return { outcomes, unexplained: [], unread: steps.find(mayTakeNode)!.at };
 }

@@ -1,8 +1,8 @@
 /** Collects what each path shows about a property at one step. */
 import { append } from '../../model/collections.js';
-import type { Place } from '../../model/place.js';
+import { type Place, placeKey } from '../../model/place.js';
 import { everyPart, type Part, type Property, type StepPart } from '../../model/procedure.js';
-import { includes, type Values } from './values.js';
+import { combinationsOf, coverTogether, type Values } from './values.js';
 
 /** The ways to break a property. */
 export type Fault =
@@ -49,17 +49,25 @@ export function collectOutcomes(property: Property, parts: readonly Part[]): Out
   const holding = new Map<StepPart, Values[]>();
   const others: { readonly outcome: Outcome; readonly values: Values }[] = [];
 
-  /** Whether the path needs a value of an option, and the step is protected with another value. */
-  function isChosen(step: StepPart, values: Values): boolean {
-    const protectedPaths = holding.get(step) ?? [];
-    const options = [...values].filter(([name]) => choices.has(name));
-    return options.some(([name, needed]) => protectedPaths.some((other) => !includes(needed, other.get(name))));
+  const optionsIn = (values: Values): Values => new Map([...values].filter(([name]) => choices.has(name)));
+
+  /** Whether some options protect the step, and never lead to this outcome. `same` has all the paths of one outcome. */
+  function isChosen(same: typeof others): boolean {
+    const needed = combinationsOf(same.map(({ values }) => optionsIn(values)));
+    return (holding.get(same[0]!.outcome.step) ?? []).some((values) => !coverTogether(needed, values));
+  }
+
+  function all(): Outcome[] {
+    const byStep = [...Map.groupBy(others, ({ outcome }) => outcome.step).values()];
+    const groups = byStep.flatMap((own) => [...Map.groupBy(own, ({ outcome }) => `${outcome.fault} ${placeKey(outcome.place)}`).values()]);
+    const chosen = new Set(groups.filter(isChosen).flat());
+    return others.filter((one) => !chosen.has(one)).map(({ outcome }) => outcome);
   }
 
   return {
     hold: (step, values) => append(holding, step, values),
     add: (outcome, values) => void others.push({ outcome: { ...outcome, property }, values }),
     holdsSomewhere: (step) => holding.has(step),
-    all: () => others.filter(({ outcome, values }) => !isChosen(outcome.step, values)).map(({ outcome }) => outcome),
+    all,
   };
 }

@@ -55,6 +55,15 @@ export function joinValues(a: Values, b: Values): Values {
 
 export const coversValues = (outer: Values, inner: Values): boolean => [...outer].every(([name, own]) => includes(own, inner.get(name)));
 
+/** Whether every combination of `inner` is one of some `outer`. */
+export function coverTogether([first, ...others]: readonly Values[], inner: Values): boolean {
+  if (!first) return false;
+  return [...first].every(([name, own]) => {
+    const outside = intersection(inner.get(name) ?? ANY, complement(own));
+    return isEmpty(outside) || coverTogether(others, withValue(inner, name, outside));
+  });
+}
+
 /** Whether their join allows nothing that neither allows. */
 function joinExactly(a: Values, b: Values): boolean {
   if (a === b) return true;

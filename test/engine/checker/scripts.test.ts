@@ -46,6 +46,15 @@ const CASES: Record<string, [script: string, outcomes: string[], args?: string[]
   'an option that skips the drain': [loop([`[ $skip = yes ] || ${DRAIN}`, ...REST], OPTIONS), []],
   'that option, when it is passed': [loop([`[ $skip = yes ] || ${DRAIN}`, ...REST], OPTIONS), ['no-drain@4'], ['-s']],
   'an option that forces the work': [loop([`${DRAIN} || [ "\${FORCE:-0}" = 1 ] || exit 1`, ...REST]), []],
+  'an ignored check beside such an option': [
+    loop([`[ $skip = yes ] || ${DRAIN}`, REBOOT, 'sleep 90', `${READY} || true`, UNCORDON], OPTIONS),
+    ['check-ignored@6'],
+  ],
+  'two options that force the work': [loop([`${DRAIN} || [ "\${A:-0}" = 1 ] || [ "\${B:-0}" = 1 ] || exit 1`, ...REST]), []],
+  'jobs with more states than the limit': [
+    `f() { ${DRAIN} && ${KUBELET} && ${READY} && ${UNCORDON}; }\nfor n in a b c; do f & done; for n in x y z; do f & done; wait`,
+    ['concurrent@2', 'unread@1'],
+  ],
   'a dry run beside such an option': [
     loop([`[ $skip = yes ] || run ${DRAIN}`, `run ${REBOOT}`, `[ $dry = yes ] || ${BOOTED}`, `run ${UNCORDON}`], `${OPTIONS}; ${RUN}`),
     [],
