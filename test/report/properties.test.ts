@@ -189,6 +189,22 @@ const handMade = (...lines: number[]) => ({
   })),
 });
 
+const BACK = 'sleep 90; kubectl --context prod wait --for=condition=Ready node/w-1 --timeout=10m';
+const withDrain = (drain: string) => ({
+  'plan.sh': `set -e\n${drain} --ignore-daemonsets\nssh w-1 sudo reboot || true\n${BACK}\nkubectl --context prod uncordon w-1\n`,
+});
+
+test('a drain of some pods proves no drain', () =>
+  inFolder(withDrain('kubectl --context prod drain w-1 --pod-selector app=web'), (run) => {
+    assert.equal(resultsIn(run('lint', 'plan.sh', '--assume-cluster', '-f', 'json')), [['drained-first undecided 2']]);
+  }));
+
+test('a drain in another context proves nothing, and is a question without a cluster', () =>
+  inFolder(withDrain('kubectl --context staging drain w-1'), (run, folder) => {
+    assert.equal(resultsIn(run('lint', 'plan.sh', '--assume-cluster', '-f', 'json')), [PROPERTIES.map((one) => `${one} undecided 4`)]);
+    assert.is(premortem(['lint', 'plan.sh', '--assume-cluster'], { cwd: folder }).status, 1);
+  }));
+
 test('the words claim nothing that was not decided', () => {
   const all = [{}, handMade(), handMade(0, 0, 0, 0, 0), handMade(-4, 0, 9, 0, 9), handMade(2, 2, 2, 2, 2)];
   assert.equal(all.map(propertyClause), [

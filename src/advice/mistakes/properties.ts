@@ -41,6 +41,7 @@ export function unprovedIn(
   function leavesOpen(step: StepPart, property: Property): boolean {
     if (step.effect === 'unread') return true;
     if (step.effect === 'unknown') return property === 'in-order' || unexplained.includes(step);
+    if (property === 'drained-first' && step.flags?.['podSelector'] !== undefined) return true;
     return step.alsoNeeds === property && !isCompared(step);
   }
   const reasonFor = (property: Property): Place | undefined =>

@@ -1,6 +1,6 @@
 /** The states of the nodes on one path, and the nodes that a step or a check is about. */
 import { memoize } from '../../model/memoize.js';
-import { type CheckPart, cordons, everyPart, type NodeRef, type Part, type StepPart, stepsIn } from '../../model/procedure.js';
+import { type CheckPart, cordons, type Each, everyPart, type NodeRef, type Part, type StepPart, stepsIn } from '../../model/procedure.js';
 import type { Scope } from './paths.js';
 
 /** A node that is absent is serving. */
@@ -36,12 +36,18 @@ export function withNode<N extends object>(nodes: Nodes<N>, name: NodeRef, node:
   return changed;
 }
 
+/** A loop that cordons a node and uncordons its own means to cordon its own. */
+function meansToCordon({ nodes, body }: Each): boolean {
+  const steps = stepsIn(body);
+  return steps.some(cordons) && steps.some(({ effect, node }) => effect === 'uncordon' && nodes.includes(node!));
+}
+
 /** The expressions that the procedure cordons. In a loop, all expressions for its node are alike. */
 export function cordonedRefs(procedure: readonly Part[]): ReadonlySet<NodeRef | undefined> {
   const cordoning = stepsIn(procedure).filter(cordons);
   const refs = new Set(cordoning.map(({ node }) => node));
   const loops = everyPart(procedure).filter((part) => part.kind === 'each');
-  const ofLoops = loops.filter(({ nodes }) => nodes.some((node) => refs.has(node)));
+  const ofLoops = loops.filter((loop) => loop.nodes.some((node) => refs.has(node)) || meansToCordon(loop));
   return new Set([...refs, ...ofLoops.flatMap(({ nodes, members = [] }) => [...nodes, ...members])]);
 }
 

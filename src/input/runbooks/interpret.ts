@@ -20,7 +20,7 @@ import { caveatsOf, withAllVariables } from './missing-variables.js';
 import { withoutJoinedHosts } from './new-hosts.js';
 import { type Runbook, runbookText } from './open.js';
 import { optionalBranches, type Read, repairedBranches } from './options.js';
-import { readProcedure, withOtherPaths } from './paths/read.js';
+import { onOneCluster, readProcedure, withOtherPaths } from './paths/read.js';
 import { placeAt } from './problems.js';
 import { stepsRestingOn, summaryOf } from './readings/guesses.js';
 import { guessKeys } from './readings/keys.js';
@@ -189,7 +189,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       otherInvocations: context.otherInvocations,
       loops: context.loops,
       options,
-      procedure,
+      procedure: procedure && onOneCluster(procedure, problems),
       defaults: [...context.defaults].map(showUnknown),
     };
   } catch (error) {

@@ -60,8 +60,11 @@ export function problemFinding(problem: Omit<RunbookProblem, 'at'>, place: Place
 }
 
 /** A single command that is not reached is left out on purpose. The end of the whole runbook is not. */
-const isAlwaysAsked = ({ severity, hidesNoNodeWork, isAboutReach, endsRunbook, isDestructive }: RunbookProblem): boolean =>
-  isDestructive === true || (severity === 'error' && !hidesNoNodeWork && (!isAboutReach || endsRunbook === true));
+const isAlwaysAsked = (problem: RunbookProblem): boolean => {
+  const { severity, hidesNoNodeWork, isAboutReach, endsRunbook } = problem;
+  if (problem.isDestructive || problem.isOnOtherCluster) return true;
+  return severity === 'error' && !hidesNoNodeWork && (!isAboutReach || endsRunbook === true);
+};
 
 /** The finding at the problem's own place, with what it asks for. */
 export function locatedFinding(problem: RunbookProblem): Finding {

@@ -124,6 +124,8 @@ export interface RunbookProblem {
   readonly hidesNoNodeWork?: boolean;
   /** It is a question even without a cluster. */
   readonly isDestructive?: boolean;
+  /** The command reaches another cluster than the steps before it, so a drain or a wait may miss its node. */
+  readonly isOnOtherCluster?: boolean;
   /** The command cannot work as it is written. This is the repair, as an imperative. */
   readonly repair?: string;
   /** With `readsAsMeant`, the reader gives the steps of the repaired command. */

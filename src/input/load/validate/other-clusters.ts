@@ -29,7 +29,7 @@ export function otherClusterProblems(plan: Plan, { name: cluster }: Inventory): 
       if (result.other === undefined) return;
       const message = identified(`${step.id}: ${describeOtherCluster(result.other)}`, 'step/other-cluster', step.id);
       const finding = unusedInput('input/plan', command?.place ?? placeOf(step, 'action'), message, ADVICE, {
-        doubt: {},
+        doubt: { isAlwaysAsked: true },
         remediation: ADVICE,
       });
       findings.push({ ...finding, plan: plan.name, cluster });

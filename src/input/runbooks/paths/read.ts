@@ -58,3 +58,9 @@ export function withOtherPaths(
   };
   return problems.map((problem) => (isOnOtherPath(problem) ? { ...problem, ...ON_OTHER_PATH } : problem));
 }
+
+/** The checker takes a name for one node, which is only true within one cluster. */
+export function onOneCluster(procedure: Procedure, problems: readonly RunbookProblem[]): Procedure {
+  const other = problems.find(({ isOnOtherCluster }) => isOnOtherCluster);
+  return other ? { ...procedure, unread: procedure.unread ?? placeAt(other.at) } : procedure;
+}

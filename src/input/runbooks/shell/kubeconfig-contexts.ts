@@ -14,7 +14,7 @@ import { scalarOf } from './variables.js';
 
 function reportOtherCluster(state: State, what: string): void {
   const advice = 'name one context in all commands, or mark the lines for another cluster with "premortem: skip" and lint them separately';
-  report(state, 'warning', describeOtherCluster(what), advice);
+  report(state, 'warning', describeOtherCluster(what), { advice, isOnOtherCluster: true });
 }
 
 const accountSettingsOf = (state: State): string[] =>

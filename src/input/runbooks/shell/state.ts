@@ -267,6 +267,7 @@ export type Advice =
       | 'isOptional'
       | 'hidesNoNodeWork'
       | 'isDestructive'
+      | 'isOnOtherCluster'
       | 'isDoubt'
       | 'drains'
       | 'members'

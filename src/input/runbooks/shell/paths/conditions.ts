@@ -118,6 +118,15 @@ export function emitQuestion(state: State, question: string, isChoice: boolean):
 const SUBSTITUTES = /\$\((?!\()|`/;
 const TESTS_FILE = /(?:\[|test|!|&&|\|\||-[ao])\s+-[a-mo-y]\s/;
 
+const NAMES_EXIT_CODE = /(?:=|-eq|-ne)\s*["']?(?:[2-9]|[1-9]\d+)\b/;
+
+/** `FAILURE` stands for every exit code but 0, so it may be the one that a test names. */
+function testsExitCode(state: State, text: string, names: readonly string[]): boolean {
+  const hasFailed = (name: string): boolean =>
+    name === STATUS ? String(state.status) === FAILURE : notesOf(state).facts.has(name) && valueText(state, name) === FAILURE;
+  return NAMES_EXIT_CODE.test(text) && names.some(hasFailed);
+}
+
 /** `[`, `[[` and `((`. */
 export function followTest(state: State, node: Executable, run: Run): Status {
   const text = textOf(state, node);
@@ -127,7 +136,9 @@ export function followTest(state: State, node: Executable, run: Run): Status {
   if (isPlain) notesOf(state).comparisons.push(names);
   const isSettable = !NEEDS_ALL_VALUES.test(text) && !(text.includes('$#') && hasOpenEnd(state.args));
   if (isPlain && isSettable && open.length === 1 && testByValue(state, open[0]!, text, run)) return undefined;
-  const own = run(state);
+  const isOfExitCode = testsExitCode(state, text, names);
+  const result = run(state);
+  const own = isOfExitCode ? undefined : result;
   // A default hides no path.
   const unset = open.filter((name) => valueOf(state, name) === undefined);
   const status = unset.length === 0 || (isPlain && own !== undefined && own === statusWithUnknown(state, unset, run)) ? own : undefined;
