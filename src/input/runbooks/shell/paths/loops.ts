@@ -92,7 +92,7 @@ interface Survey {
   readonly after: State;
   readonly assigned: ReadonlySet<string>;
   readonly counters: readonly string[];
-  /** The unknown values that each iteration produces anew. */
+  /** The unknown values that differ in each iteration. */
   readonly fresh: ReadonlySet<string>;
   /** It pauses and compares what a query gave before the loop, and asks nothing. */
   readonly isStale: boolean;
