@@ -205,6 +205,14 @@ test('a drain in another context proves nothing, and is a question without a clu
     assert.is(premortem(['lint', 'plan.sh', '--assume-cluster'], { cwd: folder }).status, 1);
   }));
 
+test('a loop that always drains its first argument fails without a cluster', () => {
+  const body = ['kubectl drain "$1" --ignore-daemonsets', 'ssh "$n" sudo reboot || true', 'sleep 90'];
+  const back = ['kubectl wait --for=condition=Ready "node/$n" --timeout=10m', 'kubectl uncordon "$n"'];
+  inFolder({ 'plan.sh': ['set -e', 'for n in "$@"; do', ...body, ...back, 'done', ''].join('\n') }, (_, folder) => {
+    assert.is(premortem(['lint', 'plan.sh', '--assume-cluster'], { cwd: folder }).status, 1);
+  });
+});
+
 test('the words claim nothing that was not decided', () => {
   const all = [{}, handMade(), handMade(0, 0, 0, 0, 0), handMade(-4, 0, 9, 0, 9), handMade(2, 2, 2, 2, 2)];
   assert.equal(all.map(propertyClause), [

@@ -122,8 +122,15 @@ export function checkAllPaths(situation: Situation): PathCheck {
   const found = (plan.procedure ? proof.outcomes : []).filter(counts).map((outcome) => suspectOf(outcome, situation));
   const otherDrains = stepsIn(plan.procedure?.parts ?? []).filter((step) => step.flags && !isCompared(step));
   const all = [...otherDrains.flatMap(suspectsOfOptions), ...found];
+  // An assumed cluster may give two expressions one node, so that the drain of another node seems to protect the work.
+  const isMisdirected = ({ fault, dependsOnRole }: Outcome): boolean => fault === 'no-drain' && !dependsOnRole;
+  const mayAlias = inventory.assumed !== undefined && stepsIn(plan.procedure?.parts ?? []).some(({ effect }) => effect === 'drain');
+  const overruled = (mayAlias ? proof.outcomes : []).filter(isMisdirected).map((outcome) => suspectOf(outcome, situation));
   return {
-    suspects: (known) => uniqueBy(all, keyOf).filter((suspect) => !known.some((other) => isSameFault(suspect, other))),
+    suspects: (known) =>
+      uniqueBy(known.length === 0 ? [...all, ...overruled] : all, keyOf).filter(
+        (suspect) => !known.some((other) => isSameFault(suspect, other)),
+      ),
     unproved: unprovedIn(procedure, { ...proof, unread: proof.unread ?? firstUnseen(plan, simulated) }, isCompared),
   };
 }
