@@ -12,6 +12,8 @@ const WORK = `${REBOOT}; ${BOOTED}`;
 const REST = [WORK, UNCORDON];
 const KUBELET = 'ssh "$n" "apt-get install -y kubelet=1.34.3-1.1 && systemctl restart kubelet"';
 const RKE2 = 'ssh "$n" "curl -sfL https://get.rke2.io | INSTALL_RKE2_VERSION=v1.34.3+rke2r1 sh -"';
+const JOB = `(${DRAIN}; ${WORK}; ${UNCORDON}) &`;
+const VERSION = 'kubectl get node "$n" -o jsonpath={.status.nodeInfo.kubeletVersion}';
 const OPTIONS = 'set -e; dry=no; skip=no; for a; do case $a in -n) dry=yes ;; -s) skip=yes ;; esac; done';
 const RUN = 'run() { if [ $dry = yes ]; then echo "$@"; else "$@"; fi; }';
 
@@ -25,6 +27,15 @@ const CASES: Record<string, [script: string, outcomes: string[], args?: string[]
   'an exit code that is tolerated': [loop([`timeout 60 ${DRAIN} || [ $? = 124 ]`, ...REST]), ['drain-ignored@3']],
   'a saved exit code that is tolerated': [loop([DRAIN, 'rc=$?', '(( rc == 0 || rc == 124 )) || exit 1', ...REST], ''), ['drain-ignored@3']],
   'an exit code with its own message': [loop([DRAIN, 'rc=$?', '[ $rc -ne 124 ] || echo late', '[ $rc -eq 0 ] || exit 1', ...REST], ''), []],
+  'an exit code that case tolerates': [
+    loop([`timeout 60 ${DRAIN}`, 'case $? in 0|124) ;; *) exit 1 ;; esac', ...REST], ''),
+    ['drain-ignored@3'],
+  ],
+  'a saved exit code that case tolerates': [
+    loop([`rc=0; timeout 60 ${DRAIN} || rc=$?`, 'case "$rc" in 0) ;; 124) echo late ;; *) exit 1 ;; esac', ...REST]),
+    ['drain-ignored@3'],
+  ],
+  'exit codes at which case stops': [loop([`timeout 60 ${DRAIN}`, 'case $? in 0) ;; 124) exit 2 ;; *) exit 1 ;; esac', ...REST], ''), []],
   'a drain of the first argument in each iteration': [loop(['kubectl drain "$1" --ignore-daemonsets', ...REST]), ['no-drain@4']],
   'a flag': [loop([`ok=; ${DRAIN} && ok=1`, `if [ -n "$ok" ]; then ${WORK}; fi`, UNCORDON]), []],
   'a pipeline': [loop([`${DRAIN} | tee log`, ...REST]), ['drain-ignored@3']],
@@ -68,6 +79,22 @@ const CASES: Record<string, [script: string, outcomes: string[], args?: string[]
   'a skipped node that stays cordoned': [loop([`${DRAIN} || continue`, ...REST]), ['skipped-while-cordoned@3']],
   'a skipped node that is put back': [loop([`${DRAIN} || { ${UNCORDON}; continue; }`, ...REST]), []],
   jobs: [loop([`(${DRAIN}; ${WORK}; ${UNCORDON}) &`]), ['concurrent@3']],
+  'a job for one chosen node': [loop([`if [ "$n" = "$CHOSEN" ]; then ${JOB} fi`]), []],
+  'a job after all other nodes are skipped': [loop(['[[ $n != "$1" ]] && continue', JOB]), []],
+  'jobs for all but one node': [loop(['[ "$n" = "$CHOSEN" ] && continue', JOB]), ['concurrent@4']],
+  'jobs for the nodes that match a pattern': [loop([`if [[ $n == $CHOSEN ]]; then ${JOB} fi`]), ['concurrent@3']],
+  'jobs for a name that each iteration reads': [
+    loop(['own=$(ssh "$n" hostname)', `if [ "$n" = "$own" ]; then ${JOB} fi`]),
+    ['concurrent@4'],
+  ],
+  'jobs for the nodes of one role': [
+    `set -e; while read -r n role; do old=$(${BOOT_ID})\nif [ "$role" = worker ]; then ${JOB} fi; done < "$1"`,
+    ['concurrent@2'],
+  ],
+  'jobs for each of the chosen nodes': [
+    `set -e; for c in $CHOSEN; do for n in $ALL; do old=$(${BOOT_ID})\nif [ "$n" = "$c" ]; then ${JOB} fi; done; done`,
+    ['concurrent@2', 'skipped-while-cordoned@2'],
+  ],
   'services that stop together': [loop(['ssh "$n" systemctl stop k3s &']), ['drained-first?@3', 'one-at-a-time?@3']],
   'jobs in batches': [
     loop([`(${DRAIN}; ${WORK}; ${UNCORDON}) &`, '(( ++i % 2 )) || wait']),
@@ -86,6 +113,29 @@ const CASES: Record<string, [script: string, outcomes: string[], args?: string[]
   'a wait for the version': [
     loop([DRAIN, KUBELET, 'kubectl wait "node/$n" --for=jsonpath={.status.nodeInfo.kubeletVersion}=v1.34.3', UNCORDON]),
     [],
+  ],
+  'a poll for the version': [loop([DRAIN, KUBELET, `until [ "$(${VERSION})" = v1.34.3 ]; do sleep 5; done`, UNCORDON]), []],
+  'a poll for a version that the operator sets': [
+    loop([DRAIN, KUBELET, `until ${VERSION} | grep -q "$TO"; do sleep 5; done`, UNCORDON]),
+    [],
+  ],
+  'a poll for the version in a function': [
+    loop([
+      `f() { for i in $(seq 30); do v=$(${VERSION}); [[ $v == "v$1" ]] && return; sleep 5; done; return 1; }`,
+      DRAIN,
+      KUBELET,
+      'f "$1"',
+      UNCORDON,
+    ]),
+    [],
+  ],
+  'a poll for the version that gives up in silence': [
+    loop([DRAIN, KUBELET, `for i in $(seq 30); do [ "$(${VERSION})" = "$TO" ] && break; sleep 5; done`, UNCORDON]),
+    ['check-ignored@5'],
+  ],
+  'a poll for any version': [
+    loop([DRAIN, KUBELET, `until ${VERSION} | grep -q '^v'; do sleep 5; done`, UNCORDON]),
+    ['checked-before-next?@5'],
   ],
   'a restart that does not block': [
     loop([DRAIN, 'ssh "$n" systemctl restart --no-block k3s-agent', READY, UNCORDON]),
@@ -130,6 +180,16 @@ const CASES: Record<string, [script: string, outcomes: string[], args?: string[]
     ['one-at-a-time?@3'],
   ],
   'a function of a missing library': [loop([`${DRAIN} || die`, ...REST], 'source /opt/lib.sh'), ['drained-first?@3']],
+  'a function that the arguments name': [
+    `set -e; work() { ${WORK}; }\nroll() { n=$1; old=$(${BOOT_ID}); ${DRAIN}; work; ${UNCORDON}; }\n"$@"`,
+    [],
+  ],
+  'a mistake in such a function': [`roll() { n=$1; ${DRAIN}; ${REBOOT}; ${UNCORDON}; }\n"$@"`, ['drain-ignored@1']],
+  'a function with a prefix': [
+    `cmd_list() { kubectl get nodes; }\ncmd_roll() { n=$1; ${DRAIN}; ${REBOOT}; ${UNCORDON}; }\nc=\${1:-list}; shift; "cmd_$c" "$@"`,
+    ['drain-ignored@2'],
+  ],
+  'work that the arguments name': [`usage() { exit 2; }\n${DRAIN}\n"$@"\n${UNCORDON}`, ['drain-ignored@2']],
   'a menu': [`n=$1; select c in a b c; do case $c in a) ${DRAIN} ;; b) ${REBOOT} ;; c) ${UNCORDON} ;; esac; done`, []],
   'a script of waves': ['while premortem waves --next; do :; done', ['unread@1']],
 };

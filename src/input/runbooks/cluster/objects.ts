@@ -84,8 +84,9 @@ function nodeDetails(name: string, node: Node, labels: Strings, view: ClusterVie
   const isReady = health === 'healthy';
   const pressure = health === 'silent' ? 'Unknown' : 'False';
   const isCordoned = change?.cordoned ?? node.unschedulable ?? false;
+  const old = change?.oldVersion ?? UNKNOWN_FIELD;
   const reported: Partial<Node> = hasInitialVersions(view, name)
-    ? { kubeletVersion: view.inventory?.kubernetesVersion ?? UNKNOWN_FIELD, ...node }
+    ? { kubeletVersion: view.inventory?.kubernetesVersion ?? old, kernelVersion: old, ...node }
     : {};
   const address = addressOf(name, node);
   const taints = [...(node.taints ?? []).filter(({ key }) => key !== UNSCHEDULABLE.key), ...(isCordoned ? [UNSCHEDULABLE] : [])];

@@ -18,6 +18,8 @@ export interface NodeChange {
   readonly reboots?: number;
   /** How many steps may have changed the versions that it reports. Each reboot is one. */
   readonly upgrades?: number;
+  /** What its kubelet and its kernel have reported before those steps, if the inventory does not say. */
+  readonly oldVersion?: string;
   /** Its Node object has been deleted, and may have been registered again. */
   readonly wasDeleted?: boolean;
   /** `premortem waves --next` has named the node. */

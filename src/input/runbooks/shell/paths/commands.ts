@@ -30,6 +30,7 @@ import { secondsOf } from '../waiting.js';
 import { hasOpenEnd, shifted } from './arguments.js';
 import { emitQuestion } from './conditions.js';
 import { emit, notesOf, setStatus } from './recording.js';
+import { followSubcommand } from './subcommands.js';
 
 /** What a query for a boot ID gives outside a polling loop. */
 export const OLD_BOOT_ID = unknownValue('boot_ID');
@@ -233,6 +234,8 @@ function runRecorded(state: State, command: SimpleCommand, run: (command: Simple
 
 /** Any command that is no function. */
 export function followCall(state: State, written: SimpleCommand, run: (command: SimpleCommand) => Status): Status {
+  const subcommand = state.recording && followSubcommand(state, written);
+  if (subcommand) return subcommand.status;
   const isSwitch = written.words.length === 1 && state.isTested && hasUnknown(written.words[0]!);
   const command =
     isSwitch || /^(?:test|\[)$/.test(written.words[0] ?? '') ? written : { ...written, words: withDefaults(state, written.words) };

@@ -1,6 +1,6 @@
 /** Conditions on variables. A command is read once for each value that its paths have given a variable. */
 import { assign, FAILURE, QUERY, STATUS, SUCCESS } from '../../../../model/procedure.js';
-import { hasUnknown, showUnknown, unknownNames, unknownValue } from '../../../../source/shell.js';
+import { hasUnknown, showUnknown, type Syntax, unknownNames, unknownValue } from '../../../../source/shell.js';
 import { type Executable, scoped, type State, type Status, textOf } from '../state.js';
 import { entriesOf, mayBeEmpty, valueOf } from '../variables.js';
 import { hasOpenEnd, isArgument } from './arguments.js';
@@ -16,7 +16,7 @@ export function namesIn(text: string): string[] {
   return [...new Set([...expanded, ...computed])];
 }
 
-const valueText = (state: State, name: string): string | undefined => {
+export const valueText = (state: State, name: string): string | undefined => {
   const value = valueOf(state, name);
   return value === undefined ? undefined : [...entriesOf(value).values()].join(' ');
 };
@@ -43,6 +43,14 @@ function knownValuesOf(state: State, name: string): readonly string[] | undefine
   return values?.some(mayBeEmpty) ? undefined : values;
 }
 
+const runWith =
+  (name: string, value: string, run: Run): Run =>
+  (arm) => {
+    if (name === STATUS) arm.status = Number(value);
+    else arm.variables.set(name, value);
+    return run(arm);
+  };
+
 /** More variables stay unknown in one command. The project's own limit. */
 const MAX_BOUND = 3;
 
@@ -51,26 +59,20 @@ export function forEachValue(state: State, text: string, run: Run, left = MAX_BO
   const name = left > 0 ? namesIn(text).find((one) => knownValuesOf(state, one)) : undefined;
   if (name === undefined) return run(state);
   const isChoice = consult(state, [name]);
-  const ways = knownValuesOf(state, name)!.map((value) => ({
-    values: [value],
-    run(arm: State): Status {
-      if (name === STATUS) arm.status = Number(value);
-      else arm.variables.set(name, value);
-      return forEachValue(arm, text, run, left - 1);
-    },
-  }));
+  const next: Run = (arm) => forEachValue(arm, text, run, left - 1);
+  const ways = knownValuesOf(state, name)!.map((value) => ({ values: [value], run: runWith(name, value, next) }));
   return branch(state, { on: name, isChoice }, !isChoice, ways);
 }
 
 /** The environment may set a variable that the script has not. */
-function isOpen(state: State, name: string, text: string): boolean {
+export function isOpen(state: State, name: string, text: string): boolean {
   const value = valueText(state, name);
   if (value !== undefined) return hasUnknown(value);
   return !/^\d/.test(name) && (!state.script.assigned.has(name) || (/^[A-Z]/.test(name) && text.includes(`{${name}:-`)));
 }
 
 /** Stands for every value that a condition does not name. */
-const OTHER = '987654';
+export const OTHER = '987654';
 
 /** A few values do not show the result of an inequality, and arithmetic may assign. */
 const NEEDS_ALL_VALUES = /\s-[gl][te]\s|[<>%]|\(\(.*(?:[^=!]=[^=]|\+\+|--)/;
@@ -121,10 +123,18 @@ const TESTS_FILE = /(?:\[|test|!|&&|\|\||-[ao])\s+-[a-mo-y]\s/;
 const NAMES_EXIT_CODE = /(?:=|-eq|-ne)\s*["']?(?:[2-9]|[1-9]\d+)\b/;
 
 /** `FAILURE` stands for every exit code but 0, so it may be the one that a test names. */
-function testsExitCode(state: State, text: string, names: readonly string[]): boolean {
-  const hasFailed = (name: string): boolean =>
-    name === STATUS ? String(state.status) === FAILURE : notesOf(state).facts.has(name) && valueText(state, name) === FAILURE;
-  return NAMES_EXIT_CODE.test(text) && names.some(hasFailed);
+function holdsFailure(state: State, name: string): boolean {
+  if (name === STATUS) return String(state.status) === FAILURE;
+  return (name === PIPE_STATUS || notesOf(state).facts.has(name)) && valueText(state, name) === FAILURE;
+}
+
+/** Reads `case` for each exit code that it names, if its word is the status of a failure. */
+export function forEachExitCode(state: State, { word, items }: Syntax.Case, run: Run): Status {
+  const name = namesIn(textOf(state, word)).find((one) => holdsFailure(state, one));
+  const codes = items.flatMap(({ pattern }) => pattern.map(({ value }) => value).find((value) => Number(value) > 1) ?? []);
+  if (name === undefined || codes.length === 0) return run(state);
+  const ways = [FAILURE, ...codes].map((code) => ({ run: runWith(name, code, run) }));
+  return branch(state, {}, true, ways);
 }
 
 /** `[`, `[[` and `((`. */
@@ -136,7 +146,7 @@ export function followTest(state: State, node: Executable, run: Run): Status {
   if (isPlain) notesOf(state).comparisons.push(names);
   const isSettable = !NEEDS_ALL_VALUES.test(text) && !(text.includes('$#') && hasOpenEnd(state.args));
   if (isPlain && isSettable && open.length === 1 && testByValue(state, open[0]!, text, run)) return undefined;
-  const isOfExitCode = testsExitCode(state, text, names);
+  const isOfExitCode = NAMES_EXIT_CODE.test(text) && names.some((name) => holdsFailure(state, name));
   const result = run(state);
   const own = isOfExitCode ? undefined : result;
   // A default hides no path.

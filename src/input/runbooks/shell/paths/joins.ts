@@ -108,7 +108,7 @@ export function labelOf({ recording }: State, kind: JumpKind, levels = 1): numbe
 }
 
 /** No path passes it. */
-const NEVER: Part = { kind: 'repeat', body: [] };
+export const NEVER: Part = { kind: 'repeat', body: [] };
 
 const recorded = new WeakSet<object>();
 

@@ -22,6 +22,7 @@ import { withDefaults } from './commands.js';
 import { branch, endPath, inBlock, inList, leave, meet, type Way } from './joins.js';
 import { followPoll } from './polls.js';
 import { continued, emit, notesOf, partsOf, setStatus, withRecording } from './recording.js';
+import { withSelections } from './selections.js';
 
 /** A loop over so few words that are no nodes is read for each. The project's own limit. */
 const MAX_UNROLLED = 6;
@@ -194,8 +195,11 @@ function readList(state: State, loop: Loop, seen: Survey): void {
   }
   forgetChanges(state, seen);
   if (isOverNodes) {
+    const { selections } = notesOf(state);
+    const { length } = selections;
     const body = readAnyIteration(state, loop);
-    return emit(state, eachOf(state, loop, body, nodesOf(state, loop, body, seen)));
+    const each = eachOf(state, loop, body, nodesOf(state, loop, body, seen));
+    return emit(state, ...withSelections(state, each, selections.slice(length), seen.assigned));
   }
   inList(state, (label) => {
     const mayEnd: Part = { kind: 'branch', arms: [{ parts: [] }, { parts: [{ kind: 'jump', label }] }] };

@@ -1,5 +1,7 @@
 /** A polling loop is a check. It is read once as it ends in success, and once as it gives up. */
 import { FAILURE, STATUS, SUCCESS } from '../../../../model/procedure.js';
+import type { GateDocument } from '../../../../model/step-document.js';
+import { replaceUnknown, unknownNames, unknownValue } from '../../../../source/shell.js';
 import { bootIdOf, type NodeChange } from '../../cluster/view.js';
 import { gatesOf, leavesOf } from '../../groups.js';
 import { check, nodeRef, observationOf, untilFailure } from '../../paths/effects.js';
@@ -8,8 +10,10 @@ import { placeAt } from '../../problems.js';
 import type { Loop } from '../loop-forms.js';
 import { viewOf } from '../observations.js';
 import { pollOf } from '../polling-loops.js';
-import { fork, scoped, type State, type Status } from '../state.js';
+import type { Poll } from '../polling.js';
+import { fork, scoped, type State, type Status, textOf } from '../state.js';
 import { OLD_BOOT_ID } from './commands.js';
+import { isOpen, namesIn, OTHER, valueText } from './conditions.js';
 import { branch, leave } from './joins.js';
 import { emit, notesOf, setStatus, withRecording } from './recording.js';
 
@@ -26,6 +30,22 @@ function afterWork(state: State): Pick<State, 'variables' | 'args' | 'changes'> 
   };
 }
 
+const gatesOfPoll = (poll: Poll | undefined, loop: Loop): GateDocument[] =>
+  leavesOf(poll?.steps ?? []).flatMap(({ at, document }) => (at === loop.at ? gatesOf(document) : []));
+
+/** Whether a loop goes on while its node reports an old version. What the operator sets is taken to be another version. */
+function awaitsVersion(state: State, loop: Loop): boolean {
+  const text = textOf(state, loop.node);
+  const kept = new Set([...state.recording!.items, ...[...notesOf(state).nodes].flatMap(unknownNames)]);
+  const settled = (value: string): string => replaceUnknown(value, (name) => (kept.has(name) ? unknownValue(name) : OTHER));
+  const trial = fork(state, afterWork(state));
+  trial.args = trial.args.map(settled);
+  trial.changes = new Map([[STAND_IN, { ...trial.changes.get(STAND_IN), oldVersion: 'v0.0.0' }]]);
+  for (const name of namesIn(text).filter((one) => isOpen(trial, one, text)))
+    trial.variables.set(name, settled(valueText(trial, name) ?? unknownValue(name)));
+  return gatesOfPoll(pollOf(trial, loop), loop).includes('node-rebooted');
+}
+
 const TIMED_OUT = 1;
 
 /** `readLoop` reads it as any other loop. Undefined if the loop does more than wait. */
@@ -36,8 +56,10 @@ export function followPoll(state: State, loop: Loop, readLoop: (state: State) =>
   const poll = pollOf(fork(state, watching), loop);
   if (!poll) return undefined;
   const watched = new Set(notes.watched.slice(length).map(nodeRef));
-  const gates = leavesOf(poll.steps).flatMap(({ at, document }) => (at === loop.at ? gatesOf(document) : []));
+  const gates = gatesOfPoll(poll, loop);
   if (gates.length === 0) return undefined;
+  const isOpaque = gates.some((gate) => observationOf(gate) === 'unknown');
+  if (isOpaque && !gates.includes('node-rebooted') && awaitsVersion(state, loop)) gates.unshift('node-rebooted');
   const site = { at: placeAt(loop.at), host: undefined, canFail: false };
   const checks = gates.map((gate) => check(observationOf(gate), watched.size === 1 ? [...watched][0] : undefined, site));
   const readWhile = (fails: State['fails']) => (arm: State) => {
@@ -48,7 +70,6 @@ export function followPoll(state: State, loop: Loop, readLoop: (state: State) =>
   };
   notes.factReads++;
   const succeed = readWhile(poll.final.fails);
-  const isOpaque = checks.some(({ observes }) => observes === 'unknown');
   if (!poll.waitsWhile && !isOpaque) {
     emit(state, ...checks);
     return { status: branch(state, {}, true, [{ run: succeed }]) };

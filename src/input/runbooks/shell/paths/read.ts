@@ -12,11 +12,12 @@ import { unreachedCommands } from '../unreached.js';
 import { scalarOf, valueOf } from '../variables.js';
 import { argumentsFrom } from './arguments.js';
 import { followCall, followProgram, followQuery, followSteps, JOB_STATUS } from './commands.js';
-import { consult, followTest, forEachValue, namesIn, subjectOfWord, withOpenDefaults } from './conditions.js';
+import { consult, followTest, forEachExitCode, forEachValue, namesIn, subjectOfWord, withOpenDefaults } from './conditions.js';
 import { branch, inBlock, isKnown, isRecorded, labelOf, leave, recordJump, widen } from './joins.js';
 import { ENDS_FAN_OUT, followFanOut } from './fan-out.js';
 import { followLoop } from './loops.js';
 import { emit, type Notes, notesOf, type PathReader, partsOf, setStatus } from './recording.js';
+import { noteSelection } from './selections.js';
 
 type Run = (state: State) => Status;
 
@@ -97,7 +98,11 @@ function followCommand(state: State, node: Executable, run: Run): Status {
   if (state.isTested && !state.recording!.isInClause && namesIn(text).some((one) => notes.outcomes.has(one)))
     emit(state, check('outcome', undefined, { at: placeAt(state.at), host: undefined, canFail: false }));
   const follow: Run = (arm) => {
-    if (isTest(node)) return followTest(arm, node, run);
+    if (isTest(node)) {
+      const result = followTest(arm, node, run);
+      noteSelection(arm, text);
+      return result;
+    }
     const isOpen = assigns && hasOpenDefault(arm, text);
     const first = notes.assignments.length;
     let status: Status;
@@ -170,7 +175,8 @@ function followNode(state: State, node: Executable, run: Run): Status {
       return followPipeline(state, node, run);
     case 'Case': {
       const word = textOf(state, node.word);
-      return forEachValue(state, word, (arm) => withOpenDefaults(arm, word, run));
+      const follow: Run = (arm) => withOpenDefaults(arm, word, run);
+      return forEachValue(state, word, (arm) => forEachExitCode(arm, node, follow));
     }
     case 'For':
     case 'Select':
@@ -220,6 +226,7 @@ const emptyNotes = (): Notes => ({
   nodes: new Set(),
   assignments: [],
   comparisons: [],
+  selections: [],
   watched: [],
   factReads: 0,
   calls: 0,

@@ -51,6 +51,8 @@ export interface Notes {
   readonly assignments: { readonly name: string; readonly isFresh: boolean; readonly isCounted: boolean }[];
   /** The variables of each comparison. */
   readonly comparisons: (readonly string[])[];
+  /** Each test for the equality of two words: its variable for the checker, the values that it compares, and the items of its loops. */
+  readonly selections: { readonly name: string; readonly operands: readonly string[]; readonly items: readonly string[] }[];
   /** The nodes that queries have named. */
   readonly watched: string[];
   /** How often a fact has been read, and a program has been called. */
