@@ -1,4 +1,4 @@
-/** A plan with all its paths, as its text gives them. It has no cluster. See docs/development/checker.md. */
+/** A plan with all its paths, as its text gives them, or with the one path that it has on a cluster. See docs/development/checker.md. */
 import type { Place } from './place.js';
 
 /** The author's expression for a node, such as `worker-1` or `${node}`. Equal expressions are one node. */
@@ -7,6 +7,8 @@ export type NodeRef = string;
 export type NodeEffect =
   | 'cordon'
   | 'drain'
+  /** Pods leave the node, and it stays schedulable. */
+  | 'evict'
   | 'uncordon'
   /** The node leaves the cluster. */
   | 'retire'
@@ -38,11 +40,74 @@ export type NodeEffect =
   /** A procedure of its own, or a way to move pods, that is not followed. It may protect the node. */
   | 'unread';
 
-export interface StepPart {
+/** The ways in which a step lacks what it depends on. */
+export type OrderFault =
+  | 'kubelet-before-server'
+  | 'server-omitted'
+  | 'installer-omitted'
+  | 'installer-failure-ignored'
+  | 'credentials-failure-ignored'
+  | 'credentials-not-loaded'
+  | 'member-still-runs'
+  | 'data-still-there'
+  | 'member-stays';
+
+/** Something that a step achieves, such as the stop of an etcd member. Without a node, it holds for all. */
+export interface Fact {
+  readonly name: string;
+  readonly node?: NodeRef | undefined;
+}
+
+/** A step depends on one of these facts. Without a node, that of any node will do. A case without a fault is no mistake. */
+export interface Need {
+  readonly facts: readonly string[];
+  readonly node?: NodeRef | undefined;
+  /** Only a later step can meet it. */
+  readonly isLater?: true;
+  readonly ifMissing?: OrderFault;
+  readonly ifLate?: OrderFault;
+  readonly ifFailed?: OrderFault;
+}
+
+/** What a step has to do with the other steps. */
+export interface Dependencies {
+  readonly provides?: readonly Fact[];
+  readonly revokes?: readonly Fact[];
+  readonly needs?: readonly Need[];
+}
+
+/** A step takes a service or a member of a load balancer out of service, until a step provides one of these facts for its node. */
+export interface Hold {
+  readonly kind: 'service' | 'member';
+  readonly endedBy: readonly string[];
+}
+
+/** A step stops or starts members of a set that needs a quorum: hosts of the control plane, or pods of a StatefulSet. */
+export interface MemberChange {
+  readonly set: string;
+  readonly members: readonly string[];
+  readonly change: 'stop' | 'start' | 'restart';
+  /** The old process still answers when the step returns. */
+  readonly returnsEarly?: boolean;
+}
+
+export const CONTROL_PLANE = 'control plane';
+
+export interface StepPart extends Dependencies {
   readonly kind: 'step';
   readonly effect: NodeEffect;
   /** Absent for a command on the operator's machine that names no node. */
   readonly node?: NodeRef | undefined;
+  /** If a cluster has resolved the step: exactly the nodes on which it acts at once. `node` is the first of them. */
+  readonly nodes?: readonly NodeRef[];
+  /** A resolved step takes pods, a process or a host out of service. */
+  readonly disrupts?: boolean;
+  /** It waits for its node by itself, or a person watches it. */
+  readonly needsNoCheck?: boolean;
+  /** It gives pods or clients to its nodes again. */
+  readonly reopens?: boolean;
+  readonly hold?: Hold | undefined;
+  readonly member?: MemberChange | undefined;
   readonly at: Place;
   /** It sets the status. Otherwise the status stays as it is. */
   readonly canFail: boolean;
@@ -69,6 +134,10 @@ export type Observation =
   | 'down'
   /** Something else about the node or its host, and not about its pods. */
   | 'host'
+  /** etcd, or the API server of the node, is healthy. */
+  | 'member'
+  /** The API answers at an address that any of its servers may serve. */
+  | 'any-member'
   /** Whether the node is cordoned. */
   | 'cordon'
   /** A person decides when to go on. */
@@ -86,6 +155,8 @@ export interface CheckPart {
   readonly observes: Observation;
   /** Absent if it is for all nodes. */
   readonly node?: NodeRef | undefined;
+  /** As in a step. */
+  readonly nodes?: readonly NodeRef[];
   readonly at: Place;
   /** As in a step. */
   readonly canFail: boolean;
@@ -174,8 +245,8 @@ export type Part = StepPart | CheckPart | PausePart | Assignment | Branch | Each
 export interface Procedure {
   /** It ends normally unless the status is then a failure. */
   readonly parts: readonly Part[];
-  /** A person follows it, and sees a node that does not return. */
-  readonly isAttended?: boolean;
+  /** How long a Node of its cluster stays Ready after its kubelet has stopped, if that is known. */
+  readonly staleSeconds?: number;
   /** The line from which on it could not be read. */
   readonly unread?: Place | undefined;
 }

@@ -1,8 +1,7 @@
 /** Runs the checker on a plan, and turns what it finds into suspects. */
-import { checkProcedure } from '../../engine/checker/check.js';
-import type { Outcome } from '../../engine/checker/outcomes.js';
+import { checkProcedure, type Proof } from '../../engine/checker/check.js';
+import type { NodeFault, Outcome } from '../../engine/checker/outcomes.js';
 import { overlaps } from '../../input/read/explain/problem.js';
-import { procedureOfPlan } from '../../input/runbooks/paths/of-plan.js';
 import { uniqueBy } from '../../model/collections.js';
 import { propertyOf } from '../../model/mistake-rules.js';
 import { type Place, placeOf, samePlace } from '../../model/place.js';
@@ -11,9 +10,10 @@ import { type StepPart, stepsIn } from '../../model/procedure.js';
 import { definedFields, omit } from '../../model/values.js';
 import { pausedAndChecked } from '../catalogue/fresh-checks.js';
 import type { Situation } from './evidence/situation.js';
-import { WORDINGS } from './path-faults.js';
-import { faultsOfDrain } from './procedure/stages/drain-options.js';
-import { disrupts } from './procedure/turns.js';
+import { WORDINGS } from './faults/wordings.js';
+import { checkPlan } from './plan-path.js';
+import { faultsOfDrain } from './steps/drain-options.js';
+import { disrupts } from './unrolled/turns.js';
 import { type Unproved, unprovedIn } from './properties.js';
 import { keyOf, type StepEdit, type Suspect } from './suspect.js';
 
@@ -59,7 +59,7 @@ function suspectOf(outcome: Outcome, { plan }: Situation): Suspect {
   // With a cluster, unknown work is a doubt, and the person who accepts it knows whether the node needs a check.
   const isLenient = fault === 'no-check' && (step.isAwaited === true || step.effect === 'unknown');
   return {
-    ...WORDINGS[fault!],
+    ...WORDINGS[fault as NodeFault],
     place,
     step: actions.find((one) => isAt(one, place)) ?? work,
     work,
@@ -92,6 +92,13 @@ function firstUnseen({ procedure }: Plan, simulated: readonly ActionStep[]): Pla
   return unseen && placeOf(unseen, 'action');
 }
 
+/** The faults on the path of a plan about which its steps say no more than the checker does. A line that is left out may make up for any. */
+function undescribedIn({ outcomes, unread }: Proof): readonly Outcome[] {
+  const isUndescribed = ({ fault, step }: Outcome): boolean =>
+    fault === 'skipped-while-cordoned' || fault === 'never-loaded' || (step.effect === 'unknown' && step.node !== undefined);
+  return unread ? [] : outcomes.filter(isUndescribed);
+}
+
 export interface PathCheck {
   /** Without those that `known` has. */
   readonly suspects: (known: readonly Suspect[]) => Suspect[];
@@ -100,30 +107,28 @@ export interface PathCheck {
 
 export function checkAllPaths(situation: Situation): PathCheck {
   const { plan, inventory, isReached } = situation;
-  const procedure = plan.procedure ?? procedureOfPlan(plan);
-  const proof = checkProcedure(procedure);
+  const { procedure, proof } = plan.procedure ? { procedure: plan.procedure, proof: checkProcedure(plan.procedure) } : checkPlan(situation);
   const simulated = simulatedSteps(plan);
   const groups = simulatedGroups(plan);
   const isCompared = ({ at }: StepPart): boolean => simulated.some((one) => isAt(one, at));
 
-  /** The table of stages knows the roles of the hosts that it has seen, and the size of the cluster. */
+  /** The simulated path has the roles of its hosts, and the size of the cluster. */
   function counts(outcome: Outcome): boolean {
-    const { fault, step, place, dependsOnRole } = outcome;
+    const { fault, step, place, dependsOnRole, undecidedAt } = outcome;
     // A function may be simulated for one node at a time, and run as a job on another path.
     const isSeen = isCompared(step) && (fault !== 'concurrent' || groups.some((group) => meet(group, place)));
-    if (!fault || (dependsOnRole && isSeen)) return false;
+    if (undecidedAt || (dependsOnRole && isSeen)) return false;
     const { reach, work } = suspectOf(outcome, situation);
     if (reach === 'any') return true;
     if (step.effect !== 'unknown' && isSeen) return false;
     return inventory.assumed !== undefined || !isSeen || !isReached(work!);
   }
 
-  // The table of stages has seen the only path of any other plan.
-  const found = (plan.procedure ? proof.outcomes : []).filter(counts).map((outcome) => suspectOf(outcome, situation));
+  const found = (plan.procedure ? proof.outcomes : undescribedIn(proof)).filter(counts).map((outcome) => suspectOf(outcome, situation));
   const otherDrains = stepsIn(plan.procedure?.parts ?? []).filter((step) => step.flags && !isCompared(step));
   const all = [...otherDrains.flatMap(suspectsOfOptions), ...found];
   // An assumed cluster may give two expressions one node, so that the drain of another node seems to protect the work.
-  const isMisdirected = ({ fault, dependsOnRole }: Outcome): boolean => fault === 'no-drain' && !dependsOnRole;
+  const isMisdirected = ({ fault, dependsOnRole, undecidedAt }: Outcome): boolean => fault === 'no-drain' && !dependsOnRole && !undecidedAt;
   const mayAlias = inventory.assumed !== undefined && stepsIn(plan.procedure?.parts ?? []).some(({ effect }) => effect === 'drain');
   const overruled = (mayAlias ? proof.outcomes : []).filter(isMisdirected).map((outcome) => suspectOf(outcome, situation));
   return {
@@ -131,6 +136,10 @@ export function checkAllPaths(situation: Situation): PathCheck {
       uniqueBy(known.length === 0 ? [...all, ...overruled] : all, keyOf).filter(
         (suspect) => !known.some((other) => isSameFault(suspect, other)),
       ),
-    unproved: unprovedIn(procedure, { ...proof, unread: proof.unread ?? firstUnseen(plan, simulated) }, isCompared),
+    unproved: unprovedIn(
+      procedure,
+      { ...proof, outcomes: proof.outcomes.filter(({ fault }) => fault in WORDINGS), unread: proof.unread ?? firstUnseen(plan, simulated) },
+      isCompared,
+    ),
   };
 }

@@ -13,7 +13,7 @@ import { carefulDrain, hasOwner, isStanding } from './standing-risks.js';
 import { suspectsInBranches } from './branches.js';
 import { evidenceOf, type Situation, type Unexplained } from './evidence/situation.js';
 import { rebootQuestions } from './possible-reboots.js';
-import { procedureOf } from './procedure/turns.js';
+import { unroll } from './unrolled/turns.js';
 import type { Unproved } from './properties.js';
 import { suspectsInRollbacks } from './rollbacks.js';
 import { keyOf, type Suspect } from './suspect.js';
@@ -120,18 +120,18 @@ export function* diagnose(pair: Pair, written: Linted, linters: Linters | undefi
   if (!isEditable(plan)) return { mistakes: [], attributed: attributedOf(effects, [], subject) };
 
   const open = effects.filter((effect) => !isStanding(effect, subject.careful));
-  const situation = { ...procedureOf(pair), ...evidenceOf(pair, unexplainedOf(open, written), written.timeline) };
+  const situation = { ...unroll(pair), ...evidenceOf(pair, unexplainedOf(open, written), written.timeline) };
   const suspects = suspectsOf(situation);
   const causes = lint ? yield* simulatedCauses(situation, suspects, open, subject, lint) : [];
   const confirmed = new Set(causes.map(({ found }) => found.mistake.key.replace(/\?$/, '')));
-  const ofStages = [
+  const ofPlan = [
     ...suspects.filter((suspect) => standsAlone(suspect, situation)),
     ...suspectsInBranches(pair),
     ...suspectsInRollbacks(pair),
   ];
   const paths = checkAllPaths(situation);
-  const ofPaths = paths.suspects([...ofStages, ...suspects.filter((suspect) => confirmed.has(keyOf(suspect)))]);
-  const inText = [...ofStages, ...ofPaths];
+  const ofPaths = paths.suspects([...ofPlan, ...suspects.filter((suspect) => confirmed.has(keyOf(suspect)))]);
+  const inText = [...ofPlan, ...ofPaths];
   const others = uniqueBy(inText, keyOf).filter((suspect) => !confirmed.has(keyOf(suspect)));
   const mistakes = [
     ...causes.map(({ found }) => found),

@@ -5,7 +5,8 @@ import type { Consequence } from '../../model/mistake.js';
 import { placeKey, placeOf, samePlace } from '../../model/place.js';
 import type { ActionStep, Gate } from '../../model/plan.js';
 import type { Diagnosed } from './diagnosed.js';
-import { onlyWaits, type Procedure, sharesNode, stretchFrom, type Turn, waitsIn } from './procedure/turns.js';
+import { mentionedNode } from './unrolled/effects.js';
+import { onlyWaits, type UnrolledPlan, sharesNode, stretchFrom, type Turn, waitsIn } from './unrolled/turns.js';
 import { keyOf, type StepEdit, type Suspect, withRepairs } from './suspect.js';
 import { suspectsInText } from './suspects.js';
 
@@ -19,13 +20,12 @@ interface Candidate {
 }
 
 /** The nodes on which a command runs, or else the one that it names. */
-function nodesOf({ inventory }: Procedure, { step: { command = '' }, nodes }: Turn): readonly string[] {
-  if (nodes.length > 0) return nodes.filter((node) => findNode(inventory, node));
-  const names = (command.match(/[\w.-]+/g) ?? []).filter((word) => findNode(inventory, word));
-  return names.length === 1 ? names : [];
+function nodesOf(plan: UnrolledPlan, work: Turn): readonly string[] {
+  if (work.nodes.length > 0) return work.nodes.filter((node) => findNode(plan.inventory, node));
+  return [mentionedNode({ ...plan, work }) ?? []].flat();
 }
 
-function candidatesOf(procedure: Procedure): Candidate[] {
+function candidatesOf(procedure: UnrolledPlan): Candidate[] {
   const unknown = procedure.turns.filter(({ step }) => runsUnknownProgram(step));
   return [...Map.groupBy(unknown, ({ step }) => step).values()].flatMap(([turn]): Candidate[] => {
     const nodes = nodesOf(procedure, turn!);
@@ -46,7 +46,7 @@ const asReboot = ({ step: { id, kind, at, gates, nodes: own, batch }, nodes }: C
   ...(batch !== undefined && { batch }),
 });
 
-function questionAbout({ plan }: Procedure, { step, isAwaited }: Candidate, following: readonly Suspect[]): Diagnosed {
+function questionAbout({ plan }: UnrolledPlan, { step, isAwaited }: Candidate, following: readonly Suspect[]): Diagnosed {
   const place = placeOf(step, 'command');
   const consequences = following.map(
     ({ step: own, fault, consequence }): Consequence => ({
@@ -70,7 +70,7 @@ function questionAbout({ plan }: Procedure, { step, isAwaited }: Candidate, foll
 }
 
 /** A question for each command that would be part of a mistake if it rebooted its node. `known` are the suspects of the plan as it is read. */
-export function rebootQuestions(procedure: Procedure, known: readonly Suspect[], ofPaths: readonly Suspect[]): Diagnosed[] {
+export function rebootQuestions(procedure: UnrolledPlan, known: readonly Suspect[], ofPaths: readonly Suspect[]): Diagnosed[] {
   const isNamedAsWork = ({ step }: Candidate): boolean => ofPaths.some(({ work }) => samePlace(work!.at, step.at));
   const candidates = candidatesOf(procedure).filter((one) => !isNamedAsWork(one));
   if (candidates.length === 0) return [];

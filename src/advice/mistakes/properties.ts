@@ -31,7 +31,7 @@ const LEAVES_NODE_SERVING: ReadonlySet<NodeEffect> = new Set(['uncordon', 'boot'
 const reasonsBy = (reasonFor: (property: Property) => Place | undefined): Reasons =>
   Object.fromEntries(PROPERTIES.flatMap((property) => [reasonFor(property) ?? []].flat().map((place) => [property, place])));
 
-/** `isCompared`: the table of stages has seen the step. */
+/** `isCompared`: the step is on a simulated path. */
 export function unprovedIn(
   procedure: Procedure,
   { outcomes, unexplained, unread }: Proof,
@@ -41,11 +41,16 @@ export function unprovedIn(
   function leavesOpen(step: StepPart, property: Property): boolean {
     if (step.effect === 'unread') return true;
     if (step.effect === 'unknown') return property === 'in-order' || unexplained.includes(step);
-    if (property === 'drained-first' && step.flags?.['podSelector'] !== undefined) return true;
+    const movesSomePods = step.effect === 'evict' || step.flags?.['podSelector'] !== undefined;
+    if (property === 'drained-first' && movesSomePods) return true;
     return step.alsoNeeds === property && !isCompared(step);
   }
+  function firstPlace(property: Property): Place | undefined {
+    const first = outcomes.find((one) => one.property === property);
+    return first?.undecidedAt ?? first?.place;
+  }
   const reasonFor = (property: Property): Place | undefined =>
-    outcomes.find((one) => one.property === property)?.place ?? unread ?? steps.find((step) => leavesOpen(step, property))?.at;
+    firstPlace(property) ?? unread ?? steps.find((step) => leavesOpen(step, property))?.at;
   const takesNoNode = !unread && outcomes.length === 0 && steps.every(({ effect }) => LEAVES_NODE_SERVING.has(effect));
   return { ...reasonsBy(reasonFor), ...(takesNoNode && { takesNoNode }) };
 }

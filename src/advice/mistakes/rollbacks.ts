@@ -1,13 +1,12 @@
-/** The mistakes in a restore of etcd that runs only after a failure. The other stages do not apply there, because the cluster is already harmed. */
+/** The mistakes in a restore of etcd that runs only after a failure. The other properties do not apply there, because the cluster is already harmed. */
 import { callsOf, restoresEtcd } from '../../model/effects.js';
 import { offsetsOf } from '../../input/read/explain/problem.js';
 import type { OmittedLine } from '../../model/outline.js';
 import { samePlace } from '../../model/place.js';
 import { type ActionStep, actionsOf, type Pair, type Plan, type Step } from '../../model/plan.js';
 import { isStepOf, type Recovery } from '../../model/recovery.js';
-import { RESTORE_ORDER } from './procedure/restore-order.js';
-import { check } from './procedure/stage.js';
-import { procedureOf } from './procedure/turns.js';
+import { RESTORE_RULES } from './plan-path.js';
+import { unroll } from './unrolled/turns.js';
 import type { Suspect } from './suspect.js';
 
 const isOwn = (step: Step, { stepIds }: Recovery): boolean => actionsOf([step]).some(({ id }) => isStepOf(id, stepIds));
@@ -40,8 +39,8 @@ export function suspectsInRollbacks({ plan, inventory }: Pair): Suspect[] {
   return all.flatMap((recovery) => {
     const own = actionsOf(ownSteps(recovery));
     if (!own.some(restoresEtcd)) return [];
-    const procedure = procedureOf({ plan: planOf(plan, recovery, all), inventory });
-    return RESTORE_ORDER.flatMap((stage) => check(stage)(procedure))
+    const procedure = unroll({ plan: planOf(plan, recovery, all), inventory });
+    return RESTORE_RULES.flatMap((rule) => rule(procedure))
       .filter(({ work }) => own.includes(work!))
       .map((suspect) => ({ ...suspect, message: `${recovery.condition.text}, ${suspect.message}` }));
   });

@@ -5,7 +5,7 @@ import type { Loop } from '../../model/outline.js';
 import { type Place, placeKey, placeOf, samePlace } from '../../model/place.js';
 import type { ActionStep, Pair, Plan, Step } from '../../model/plan.js';
 import { rewriteSteps } from '../catalogue/mitigation.js';
-import type { Turn } from './procedure/turns.js';
+import type { Turn } from './unrolled/turns.js';
 
 /** Replaces the step with an id. */
 export type StepEdit = readonly [id: string, replace: (step: ActionStep) => readonly Step[]];
@@ -37,7 +37,7 @@ export interface Suspect extends PlanEdit, Stakes {
   readonly place: Place;
   /** The step that the finding is about. */
   readonly step: Step;
-  /** The work that lacks a stage. */
+  /** The work for which the property is needed. */
   readonly work?: ActionStep;
   readonly message: string;
   /** As in `Mistake`. */

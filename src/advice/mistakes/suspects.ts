@@ -1,4 +1,4 @@
-/** Finds the suspects of a plan: by the table of stages, and by what its simulation shows. */
+/** Finds the suspects of a plan: by the checker, and by what its simulation shows. */
 import { everyStep, type Pair } from '../../model/plan.js';
 import { NO_WAIT, WRONG_WAIT } from '../../model/mistake-rules.js';
 import { samePlace } from '../../model/place.js';
@@ -10,9 +10,9 @@ import { refusedDrains, unretriedEvictions } from './evidence/refused-drains.js'
 import type { EvidenceRule, Situation } from './evidence/situation.js';
 import { unreadStarts } from './evidence/unread-starts.js';
 import { unreadWaits } from './evidence/unread-waits.js';
-import { STAGES } from './procedure/stages.js';
-import { type Procedure, procedureOf } from './procedure/turns.js';
-import { unreadWait } from './procedure/unread-lines.js';
+import { PLAN_RULES } from './plan-path.js';
+import { type UnrolledPlan, unroll } from './unrolled/turns.js';
+import { unreadWait } from './unrolled/unread-lines.js';
 import { keyOf, oneForEachLine, type Suspect, withRepairs } from './suspect.js';
 
 /** What ends a plan early comes first, because its repair lets the other steps run. */
@@ -22,7 +22,7 @@ const RULES: readonly EvidenceRule[] = [
   shortDrainTimeouts,
   shortDeadlines,
   unretriedCalls,
-  ...STAGES,
+  ...PLAN_RULES,
   rolloutWaits,
   storageWaits,
   evictedPodWaits,
@@ -47,7 +47,7 @@ export function unreadWaitsOf(written: Situation): Suspect[] {
 const isAboutWait = ({ rule }: Suspect): boolean => rule === NO_WAIT || rule === WRONG_WAIT;
 
 /** Gives each rule the plan with the repairs of those before it. `select` leaves out the suspects that do not count. The waits are reported last. */
-function inSequence<P extends Procedure>(
+function inSequence<P extends UnrolledPlan>(
   initial: P,
   rules: readonly ((procedure: P) => readonly Suspect[])[],
   select: (suspects: readonly Suspect[]) => Suspect[],
@@ -60,7 +60,7 @@ function inSequence<P extends Procedure>(
     const own = select(rule(procedure).filter((suspect) => written.has(suspect.step.id) && !known.has(keyOf(suspect))));
     if (own.length === 0) continue;
     suspects.push(...own);
-    procedure = { ...procedure, ...procedureOf({ ...procedure, plan: withRepairs(procedure.plan, own) }) };
+    procedure = { ...procedure, ...unroll({ ...procedure, plan: withRepairs(procedure.plan, own) }) };
   }
   return suspects.toSorted((a, b) => Number(isAboutWait(a)) - Number(isAboutWait(b)));
 }
@@ -73,4 +73,4 @@ export function suspectsOf(situation: Situation): Suspect[] {
 
 /** The mistakes that a plan has on a typical cluster. Nothing is simulated. */
 export const suspectsInText = (pair: Pair): Suspect[] =>
-  inSequence(procedureOf(pair), STAGES, (found) => oneForEachLine(found).filter(({ reach }) => reach !== 'some'));
+  inSequence(unroll(pair), PLAN_RULES, (found) => oneForEachLine(found).filter(({ reach }) => reach !== 'some'));

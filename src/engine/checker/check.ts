@@ -3,20 +3,26 @@ import { uniqueBy } from '../../model/collections.js';
 import { type Place, placeKey } from '../../model/place.js';
 import { cordons, type NodeRef, type Procedure, type StepPart, stepsIn } from '../../model/procedure.js';
 import { unlessThrows } from '../../model/values.js';
-import { afterCheck, afterPause, afterStep, type NodeState, stopsPods, withoutOpenCheck } from './lifecycle.js';
-import { keyOfNodes, type Nodes, targetsIn, withNode } from './nodes.js';
+import { afterCheck, afterOtherCheck, afterPause, afterStep, type NodeState, stopsPods, withoutOpenCheck } from './lifecycle.js';
+import { keyOfNodes, type Nodes, numberOf, targetsIn, withNode } from './nodes.js';
 import type { Observer, PropertyCheck, Visit } from './observer.js';
 import type { Outcome } from './outcomes.js';
 import { type Event, followPaths, TooManyPaths } from './paths.js';
 import { checkedBeforeNext } from './properties/checked-before-next.js';
 import { drainedFirst } from './properties/drained-first.js';
+import { brokenDependencies } from './properties/dependencies.js';
+import { unreleasedHolds } from './properties/holds.js';
 import { inOrder } from './properties/in-order.js';
+import { uncheckedMembers } from './properties/members.js';
 import { oneAtATime } from './properties/one-at-a-time.js';
 import { putBack } from './properties/put-back.js';
 import type { Values } from './values.js';
 import { isKnownWork, workIn } from './work.js';
 
 const CHECKS: readonly PropertyCheck[] = [drainedFirst, oneAtATime, checkedBeforeNext, putBack, inOrder];
+
+/** Each follows a state of its own, which is not that of a node. */
+const FURTHER_CHECKS: readonly ((procedure: Procedure) => readonly Outcome[])[] = [uncheckedMembers, unreleasedHolds, brokenDependencies];
 
 export interface Proof {
   /** A property without an outcome holds, unless the procedure has an unread part. */
@@ -29,17 +35,22 @@ export interface Proof {
 
 type State = Nodes<NodeState>;
 type StepEvent = Extract<Event, { kind: 'step' }>;
+type CheckEvent = Extract<Event, { kind: 'check' }>;
 
 const changing = (nodes: State, names: Iterable<NodeRef>, change: (node: NodeState, name: NodeRef) => NodeState): State =>
   [...names].reduce((all, name) => withNode(all, name, change(nodes.get(name) ?? {}, name)), nodes);
 
-/** Whether the procedure turns to a node that was serving. */
-const takesNode = (step: StepPart, node: NodeState, isWork: boolean): boolean =>
-  node.drain === undefined && (step.effect === 'drain' || (isWork && !node.work && stopsPods(step, node)));
+/** Whether the procedure turns to a node that was serving. A drain does not stop the control plane of its node. */
+function takesNode(step: StepPart, node: NodeState, isWork: boolean): boolean {
+  if (node.drain !== undefined) return step.disrupts === true && step.member !== undefined;
+  return step.disrupts === true || step.effect === 'drain' || (isWork && !node.work && stopsPods(step, node));
+}
 
 /** What still matters of a node once the procedure has turned to another. */
 const leftBehind = (node: NodeState): NodeState =>
-  node.cordon || node.isOff ? withoutOpenCheck(node) : { job: node.job, installed: node.installed };
+  node.cordon || node.drain || node.isOff
+    ? withoutOpenCheck(node)
+    : { job: node.job, installed: node.installed, isRetired: node.isRetired };
 
 /** Returns the steps that are `unexplained`. */
 function follow(procedure: Procedure, observers: readonly Observer[], followsFailure: boolean): StepPart[] {
@@ -61,31 +72,40 @@ function follow(procedure: Procedure, observers: readonly Observer[], followsFai
       const targets = targetsOf(part, scope, cordoned, all);
       if (part.effect === 'unknown' && !isWork && !targets.some((name) => nodes.get(name)?.drain)) unexplained.add(part);
       const takes = targets.some((name) => takesNode(part, nodes.get(name) ?? {}, isWork));
-      const others = takes ? all.filter((name) => !targets.includes(name)) : [];
+      const runsBeside = (name: NodeRef): boolean =>
+        part.nodes !== undefined && scope.job !== undefined && nodes.get(name)!.job === scope.job;
+      const others = takes ? all.filter((name) => !targets.includes(name) && !runsBeside(name)) : [];
       if (!hasFailed) {
         notify(others, (observer, one) => observer.next?.(one, part));
         notify(targets, (observer, one) => observer.step?.(one, part, isWork, scope));
       }
       const jobOf = (node: NodeState): NodeState['job'] => {
         if (!scope.job) return part.effect === 'uncordon' ? undefined : node.job;
-        return isWork || part.effect === 'drain' ? scope.job : node.job;
+        return isWork || part.disrupts || part.effect === 'drain' ? scope.job : node.job;
       };
       const left = changing(nodes, others, leftBehind);
       return changing(left, targets, (node) => ({ ...afterStep(node, part, hasFailed, isWork), job: jobOf(node) }));
+    }
+
+    function afterCheckEvent({ part, hasFailed, scope }: CheckEvent): State {
+      const targets = targetsOf(part, scope, cordoned, all);
+      const unwatched = part.nodes ? all.filter((name) => !targets.includes(name)) : [];
+      const others = changing(nodes, unwatched, (node) => afterOtherCheck(node, part));
+      return changing(others, targets, (node, name) => {
+        const checked = afterCheck(node, part, hasFailed);
+        notify([name], (observer, one) => observer.check?.(one, part, checked));
+        // A command that only returns at once is no job, if the procedure then waits for its node.
+        return scope.job || part.node === undefined ? checked : { ...checked, job: undefined };
+      });
     }
 
     switch (event.kind) {
       case 'step':
         return afterStepEvent(event);
       case 'check':
-        return changing(nodes, targetsOf(event.part, event.scope, cordoned, all), (node, name) => {
-          const checked = afterCheck(node, event.part, event.hasFailed);
-          notify([name], (observer, one) => observer.check?.(one, event.part, checked));
-          // A command that only returns at once is no job, if the procedure then waits for its node.
-          return event.scope.job || event.part.node === undefined ? checked : { ...checked, job: undefined };
-        });
+        return afterCheckEvent(event);
       case 'pause':
-        return changing(nodes, all, (node) => afterPause(node, event.seconds));
+        return changing(nodes, all, (node) => afterPause(node, event.seconds, procedure.staleSeconds));
       case 'join':
         if (event.throttle) notify(all, (observer, one) => observer.throttle?.(one, event.throttle!));
         return changing(nodes, all, (node) => ({ ...node, job: undefined }));
@@ -99,10 +119,11 @@ function follow(procedure: Procedure, observers: readonly Observer[], followsFai
   return [...unexplained];
 }
 
-const keyOf = ({ property, fault, place, step }: Outcome): string => [property, fault, placeKey(place), placeKey(step.at)].join();
+const keyOf = ({ fault, place, step, attempt, node, undecidedAt }: Outcome): string =>
+  [fault, placeKey(place), numberOf(step), attempt && numberOf(attempt), node, undecidedAt && placeKey(undecidedAt)].join();
 
 const mayTakeNode = (step: StepPart): boolean =>
-  cordons(step) || isKnownWork(step) || (step.effect === 'unknown' && step.node !== undefined);
+  step.nodes !== undefined || cordons(step) || isKnownWork(step) || (step.effect === 'unknown' && step.node !== undefined);
 
 /** Undefined if there are too many paths. */
 function proofOf(procedure: Procedure, followsFailure: boolean): Proof | undefined {
@@ -113,13 +134,21 @@ function proofOf(procedure: Procedure, followsFailure: boolean): Proof | undefin
   return { outcomes: uniqueBy(outcomes, keyOf), unexplained, unread: procedure.unread };
 }
 
-export function checkProcedure(procedure: Procedure): Proof {
+function proofOfNodes(procedure: Procedure): Proof {
   const steps = stepsIn(procedure.parts);
   if (!steps.some(mayTakeNode))
     return { outcomes: [], unexplained: steps.filter(({ effect }) => effect === 'unknown'), unread: procedure.unread };
   const proof = proofOf(procedure, true);
   if (proof) return proof;
   // Jobs multiply the states of their nodes, and are a mistake without any failure.
-  const outcomes = proofOf(procedure, false)?.outcomes.filter(({ fault }) => fault === 'concurrent') ?? [];
+  const isKept = ({ fault, undecidedAt, step }: Outcome): boolean => step.nodes !== undefined || (fault === 'concurrent' && !undecidedAt);
+  const outcomes = proofOf(procedure, false)?.outcomes.filter(isKept) ?? [];
   return { outcomes, unexplained: [], unread: steps.find(mayTakeNode)!.at };
+}
+
+export function checkProcedure(procedure: Procedure): Proof {
+  const proof = proofOfNodes(procedure);
+  const further = unlessThrows(() => FURTHER_CHECKS.flatMap((check) => check(procedure)), TooManyPaths);
+  if (!further) return { ...proof, unread: proof.unread ?? stepsIn(procedure.parts)[0]!.at };
+  return { ...proof, outcomes: [...proof.outcomes, ...uniqueBy(further, keyOf)] };
 }

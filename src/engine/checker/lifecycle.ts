@@ -11,14 +11,19 @@ export interface NodeState {
   readonly work?: StepPart | undefined;
   /** It is down or stopped, and no step has started it. */
   readonly isOff?: true | undefined;
+  /** It has left the cluster after its drain. */
+  readonly isRetired?: true | undefined;
   /** A step or a check has failed since it was taken, or last seen healthy. */
   readonly hasFailed?: true | undefined;
   /** A step since the drain or the work that may have done anything. */
   readonly unread?: StepPart | undefined;
   /** A check of unknown meaning since then. */
   readonly unreadCheck?: CheckPart | undefined;
-  /** The uncordon that has ended a drain before any work. */
+  /** The uncordon that has ended its drain, and whether no work had come between them. */
   readonly uncordon?: StepPart | undefined;
+  readonly wasIdle?: true | undefined;
+  /** The first step that has stopped its pods without a drain. */
+  readonly undrainedStop?: StepPart | undefined;
   /** The uncordon that has followed the work at once. */
   readonly hastyUncordon?: StepPart | undefined;
   /** The work before its drain, as long as no other has followed. */
@@ -29,23 +34,28 @@ export interface NodeState {
   readonly installed?: StepPart | undefined;
   /** The work from which no check has seen it return. */
   readonly unchecked?: StepPart | undefined;
-  /** The seconds of the pauses since that work. Its old status is gone after `STALE_SECONDS`. */
+  /** The pauses since that work, as a share of the time for which the Node keeps its old status. */
   readonly paused?: number | undefined;
-  /** A check since that work which passes at once, and one that has failed. */
+  /** A check since that work which passes at once, one that has failed, and one that has watched another node. */
   readonly weakCheck?: CheckPart | undefined;
   readonly failedCheck?: CheckPart | undefined;
+  readonly strayCheck?: CheckPart | undefined;
   /** What lets its work run beside that of other nodes. */
   readonly job?: Place | undefined;
 }
 
 /** A Node stays Ready for 40 s after its kubelet has stopped, and for 50 s since Kubernetes 1.32 (kubernetes#126287). Less is too short for both. */
-export const STALE_SECONDS = 40;
+const STALE_SECONDS = 40;
+
+/** Whether the Node may still have the status from before its unchecked work. */
+export const isStale = ({ paused = 1 }: NodeState): boolean => paused < 1;
 
 const CHECKED = {
   unchecked: undefined,
   paused: undefined,
   weakCheck: undefined,
   failedCheck: undefined,
+  strayCheck: undefined,
   hastyUncordon: undefined,
 } as const;
 
@@ -54,9 +64,11 @@ export const withoutOpenCheck = (node: NodeState): NodeState => ({ ...node, ...C
 const loadsKubelet = ({ effect }: StepPart, { installed }: NodeState): boolean =>
   installed?.effect === 'install-kubelet' && (effect === 'restart-kubelet' || effect === 'start-service');
 
+export const stopsHost = ({ effect }: StepPart): boolean => effect === 'reboot' || effect === 'shutdown';
+
 /** Whether a step can stop the pods of its node. A restart of the kubelet leaves them running, unless it loads another version. */
 export const stopsPods = (step: StepPart, node: NodeState): boolean =>
-  step.effect === 'reboot' || step.effect === 'shutdown' || step.effect === 'unknown' || loadsKubelet(step, node);
+  stopsHost(step) || step.effect === 'unknown' || loadsKubelet(step, node);
 
 /** Whether work can succeed although its node does not come back. */
 function needsCheck(step: StepPart, node: NodeState): boolean {
@@ -70,20 +82,28 @@ function needsCheck(step: StepPart, node: NodeState): boolean {
 const leavesOff = ({ effect, node }: StepPart): boolean =>
   effect === 'shutdown' || effect === 'stop-service' || (effect === 'reboot' && node === undefined);
 
+function undrainedStopAfter(node: NodeState, step: StepPart): StepPart | undefined {
+  const { drain, undrainedStop: earlier } = node;
+  const isStop = !drain && step.effect !== 'unknown' && (stopsPods(step, node) || step.effect === 'stop-service');
+  return isStop && (!earlier || (stopsHost(step) && !stopsHost(earlier))) ? step : earlier;
+}
+
 function afterWork(node: NodeState, step: StepPart, hasFailed: boolean): NodeState {
   const loads = step.effect !== 'stop-service' && step.effect !== 'change';
   const worked: NodeState = {
     ...node,
     work: step,
+    wasIdle: undefined,
     undrainedWork: undefined,
+    undrainedStop: step.nodes && undrainedStopAfter(node, step),
     isOff: leavesOff(step) || (step.effect === 'change' ? node.isOff : undefined),
     installed: loads ? undefined : node.installed,
     unread: undefined,
     unreadCheck: undefined,
   };
-  if (hasFailed || worked.isOff || !needsCheck(step, node)) return worked;
+  if (hasFailed || worked.isOff || step.needsNoCheck || !needsCheck(step, node)) return worked;
   const wasAway = step.isAwaited === true || step.effect === 'boot';
-  return { ...worked, ...CHECKED, unchecked: step, paused: wasAway ? STALE_SECONDS : 0 };
+  return { ...worked, ...CHECKED, unchecked: step, paused: Number(wasAway) };
 }
 
 /** It is drained, and nothing has been done to it. At a prompt, a person may have done anything. */
@@ -91,11 +111,12 @@ export const isIdle = ({ drain, work, unread, unreadCheck }: NodeState): boolean
   drain === 'done' && !work && !unread && unreadCheck?.observes !== 'person';
 
 function afterUncordon(before: NodeState, step: StepPart): NodeState {
-  const { drain, unchecked, paused, weakCheck, failedCheck, ...node } = before;
-  const uncordon = isIdle(before) && !node.undrainedWork ? step : undefined;
-  const open = unchecked && { unchecked, paused, weakCheck, failedCheck, unread: node.unread, unreadCheck: node.unreadCheck };
-  const isHasty = unchecked && drain && paused! < STALE_SECONDS && !(weakCheck ?? failedCheck ?? node.unread ?? node.unreadCheck);
-  return { ...open, uncordon, hastyUncordon: isHasty ? step : undefined, job: node.job };
+  const { drain, unchecked, paused, weakCheck, failedCheck, strayCheck, unread, unreadCheck, undrainedWork, job } = before;
+  const wasIdle = (isIdle(before) && !undrainedWork) || undefined;
+  const endsDrain = wasIdle ?? (step.nodes !== undefined && drain !== undefined && !undrainedWork);
+  const open = unchecked && { unchecked, paused, weakCheck, failedCheck, strayCheck, unread, unreadCheck };
+  const isHasty = unchecked && drain && isStale(before) && !(weakCheck ?? failedCheck ?? unread ?? unreadCheck);
+  return { ...open, uncordon: endsDrain ? step : undefined, wasIdle, hastyUncordon: isHasty ? step : undefined, job };
 }
 
 /** `isWork`: the step is known work, or the author shows that it is the work. */
@@ -103,17 +124,19 @@ export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean,
   const node: NodeState = hasFailed && before.cordon ? { ...before, hasFailed } : before;
   switch (step.effect) {
     case 'cordon':
-      return hasFailed ? node : { ...node, cordon: node.cordon ?? step };
+      return hasFailed ? node : { ...node, cordon: step.nodes && !node.drain ? step : (node.cordon ?? step) };
     case 'drain': {
       const drain = hasFailed && node.drain !== 'done' ? 'failed' : 'done';
-      const cleared = { unread: undefined, unreadCheck: undefined, uncordon: undefined };
-      const earlier = node.drain ? {} : { undrainedWork: node.work, work: undefined };
+      const cleared = { unread: undefined, unreadCheck: undefined, uncordon: undefined, undrainedStop: undefined };
+      const earlier = node.drain ? {} : { undrainedWork: node.undrainedStop ?? node.work, work: undefined };
       return { ...node, ...cleared, ...earlier, cordon: step, drain, hasFailed: hasFailed || undefined };
     }
+    case 'evict':
+      return { ...node, drain: 'done', uncordon: undefined };
     case 'uncordon':
       return afterUncordon(node, step);
     case 'retire':
-      return { job: node.job };
+      return { job: node.job, isRetired: node.drain === 'done' || node.isRetired };
     case 'install-kubelet':
     case 'install-release':
       return { ...node, installed: hasFailed ? undefined : step, work: isWork ? step : node.work };
@@ -138,18 +161,19 @@ export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean,
 }
 
 function afterPassing(node: NodeState, check: CheckPart): NodeState {
-  const isStale = node.paused! < STALE_SECONDS;
   switch (check.observes) {
     case 'renewed':
     case 'person':
       return withoutOpenCheck(node);
     case 'ready':
-      return isStale ? { ...node, weakCheck: node.weakCheck ?? check } : withoutOpenCheck(node);
+      return isStale(node) ? { ...node, weakCheck: node.weakCheck ?? check } : withoutOpenCheck(node);
     case 'nothing':
       return { ...node, weakCheck: node.weakCheck ?? check };
+    case 'any-member':
     case 'cordon':
     case 'down':
     case 'host':
+    case 'member':
     case 'old-value':
     case 'outcome':
     case 'unknown':
@@ -169,11 +193,17 @@ export function afterCheck(before: NodeState, check: CheckPart, hasFailed: boole
   const node: NodeState = before.cordon ? { ...before, hasFailed: hasFailed || (isHealthy ? undefined : before.hasFailed) } : before;
   if (!node.unchecked) return node.cordon && !SHOWS_HEALTH.includes(observes) ? { ...node, unreadCheck: check } : node;
   // A wait for the node to go down has taken its time even if it fails.
-  if (observes === 'down') return { ...node, paused: STALE_SECONDS };
+  if (observes === 'down') return { ...node, paused: 1 };
   if (!hasFailed) return afterPassing(node, check);
   return { ...node, failedCheck: check };
 }
 
 /** A pause of unknown length is taken to be long enough, because its author has chosen it for this. */
-export const afterPause = (node: NodeState, seconds = STALE_SECONDS): NodeState =>
-  node.unchecked ? { ...node, paused: Math.min(node.paused! + seconds, STALE_SECONDS) } : node;
+export const afterPause = (node: NodeState, seconds = Infinity, staleSeconds = STALE_SECONDS): NodeState =>
+  node.unchecked ? { ...node, paused: Math.min(node.paused! + seconds / staleSeconds, 1) } : node;
+
+const WATCHES_NODE: readonly CheckPart['observes'][] = ['ready', 'renewed', 'down', 'host'];
+
+/** After a resolved check of other nodes. */
+export const afterOtherCheck = (node: NodeState, check: CheckPart): NodeState =>
+  node.unchecked && WATCHES_NODE.includes(check.observes) ? { ...node, strayCheck: node.strayCheck ?? check } : node;

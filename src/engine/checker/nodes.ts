@@ -11,7 +11,7 @@ const OWN_HOST: NodeRef = '\0own';
 
 /** Two calls of a function give two parts at one place, so the steps and checks of a state are compared by identity. */
 let count = 0;
-const numberOf = memoize((_part: object) => count++);
+export const numberOf = memoize((_part: object) => count++);
 
 const keyOfNode = memoize((node: object): string =>
   Object.entries(node)
@@ -45,7 +45,7 @@ function meansToCordon({ nodes, body }: Each): boolean {
 /** The expressions that the procedure cordons. In a loop, all expressions for its node are alike. */
 export function cordonedRefs(procedure: readonly Part[]): ReadonlySet<NodeRef | undefined> {
   const cordoning = stepsIn(procedure).filter(cordons);
-  const refs = new Set(cordoning.map(({ node }) => node));
+  const refs = new Set(cordoning.flatMap(({ node, nodes = [] }) => [node, ...nodes]));
   const loops = everyPart(procedure).filter((part) => part.kind === 'each');
   const ofLoops = loops.filter((loop) => loop.nodes.some((node) => refs.has(node)) || meansToCordon(loop));
   return new Set([...refs, ...ofLoops.flatMap(({ nodes, members = [] }) => [...nodes, ...members])]);
@@ -66,6 +66,7 @@ const isUnknown = (part: StepPart | CheckPart): boolean =>
 export function targetsIn(procedure: readonly Part[]): Targets {
   const named = cordonedRefs(procedure);
   return (part, { items }, cordoned, all) => {
+    if (part.nodes) return part.nodes;
     if (part.node === undefined && part.kind === 'check') return all;
     const item = part.node === undefined ? undefined : items.get(part.node);
     const own = item ?? part.node ?? OWN_HOST;

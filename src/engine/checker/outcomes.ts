@@ -1,11 +1,19 @@
 /** Collects what each path shows about a property at one step. */
 import { append } from '../../model/collections.js';
 import { type Place, placeKey } from '../../model/place.js';
-import { everyPart, type Part, type Property, type StepPart } from '../../model/procedure.js';
+import {
+  type CheckPart,
+  everyPart,
+  type NodeRef,
+  type OrderFault,
+  type Part,
+  type Property,
+  type StepPart,
+} from '../../model/procedure.js';
 import { combinationsOf, coverTogether, type Values } from './values.js';
 
-/** The ways to break a property. */
-export type Fault =
+/** The ways to break a property that the course of one node shows. */
+export type NodeFault =
   | 'no-drain'
   | 'only-cordoned'
   | 'cordon-taken-for-drain'
@@ -24,16 +32,33 @@ export type Fault =
   | 'left-cordoned'
   | 'never-loaded';
 
-/** A property that is broken at a line, or without `fault`, undecided because of that line. */
+/** The further ones need a procedure whose steps a cluster has resolved. */
+export type Fault =
+  NodeFault | OrderFault | 'never-released' | 'released-late' | 'member-unchecked' | 'reopened-unchecked' | 'other-uncordoned';
+
+/** A property that is broken at a line, unless `undecidedAt` says that the text does not decide this. */
 export interface Outcome {
   readonly property: Property;
-  readonly fault?: Fault | undefined;
+  readonly fault: Fault;
   readonly place: Place;
   /** The work, or the drain, for which the property is needed. */
   readonly step: StepPart;
+  /** The step or the check that is meant to give the property, and does not. */
+  readonly attempt?: StepPart | CheckPart | undefined;
+  /** The node for which a step lacks what it needs. */
+  readonly node?: NodeRef | undefined;
+  /** A line that may make up for the fault, or that only a cluster can judge. */
+  readonly undecidedAt?: Place | undefined;
   /** It is a mistake only if the host is a node, which the text does not show. */
   readonly dependsOnRole?: boolean;
 }
+
+/** What an observer knows of an outcome when it finds it. */
+export type Lapse = Omit<Outcome, 'property' | 'step'>;
+
+export const undecidedAt = (place: Place, outcome: Outcome): Outcome => ({ ...outcome, undecidedAt: outcome.undecidedAt ?? place });
+
+const keyOf = ({ fault, place, undecidedAt: reason }: Outcome): string => (reason ? placeKey(reason) : `${fault} ${placeKey(place)}`);
 
 export interface Outcomes {
   /** The property holds for this step on the current path. */
@@ -59,7 +84,7 @@ export function collectOutcomes(property: Property, parts: readonly Part[]): Out
 
   function all(): Outcome[] {
     const byStep = [...Map.groupBy(others, ({ outcome }) => outcome.step).values()];
-    const groups = byStep.flatMap((own) => [...Map.groupBy(own, ({ outcome }) => `${outcome.fault} ${placeKey(outcome.place)}`).values()]);
+    const groups = byStep.flatMap((own) => [...Map.groupBy(own, ({ outcome }) => keyOf(outcome)).values()]);
     const chosen = new Set(groups.filter(isChosen).flat());
     return others.filter((one) => !chosen.has(one)).map(({ outcome }) => outcome);
   }

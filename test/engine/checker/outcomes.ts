@@ -11,7 +11,9 @@ export function outcomesOf(text: string, args: readonly string[] = []): string[]
   const { runbook } = openRunbook(input, shellReader, { args });
   const { outcomes, unread } = checkProcedure(readProcedure(input, runbook, () => undefined));
   const lineOf = (place) => text.slice(0, offsetsOf(place).start).split('\n').length;
-  const found = outcomes.map(({ fault, property, place }) => `${fault ?? `${property}?`}@${lineOf(place)}`);
+  const found = outcomes.map(({ fault, property, place, undecidedAt }) =>
+    undecidedAt ? `${property}?@${lineOf(undecidedAt)}` : `${fault}@${lineOf(place)}`,
+  );
   return [...new Set([...found, ...(unread ? [`unread@${lineOf(unread)}`] : [])])].sort();
 }
 

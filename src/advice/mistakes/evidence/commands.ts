@@ -4,7 +4,7 @@ import type { Finding } from '../../../model/finding.js';
 import { CERTIFICATES_NOT_LOADED } from '../../../model/mistake-rules.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf } from '../../../model/plan.js';
-import { NOT_LOADED } from '../procedure/credentials.js';
+import { NOT_LOADED } from '../faults/credentials.js';
 import { type Suspect } from '../suspect.js';
 import type { EvidenceRule } from './situation.js';
 

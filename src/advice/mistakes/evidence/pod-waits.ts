@@ -8,9 +8,9 @@ import type { Gate } from '../../../model/plan.js';
 import { awaitingRollout, startsRollout, withGates } from '../../catalogue/recovery.js';
 import { type Suspect, warningOf } from '../suspect.js';
 import type { EvidenceRule, Situation } from './situation.js';
-import { disrupts, isOnOtherNodes, onlyWaits, stretchFrom, takesOthers, type Turn, type Wait } from '../procedure/turns.js';
-import { unreadWait } from '../procedure/unread-lines.js';
-import { missingWait } from '../procedure/waits.js';
+import { disrupts, isOnOtherNodes, onlyWaits, stretchFrom, takesOthers, type Turn, type Wait } from '../unrolled/turns.js';
+import { unreadWait } from '../unrolled/unread-lines.js';
+import { missingWait } from '../faults/waits.js';
 
 const podWaitsIn = (stretch: readonly Turn[]): Wait[] => stretch.flatMap(({ waits }) => waits).filter(({ gate }) => gate === 'pods-ready');
 

@@ -6,7 +6,7 @@ import { lazy } from '../../../model/memoize.js';
 import { placeKey } from '../../../model/place.js';
 import { actionsOf, type Pair, type Step } from '../../../model/plan.js';
 import type { Impact, Timeline } from '../../../model/timeline.js';
-import type { Procedure } from '../procedure/turns.js';
+import type { UnrolledPlan } from '../unrolled/turns.js';
 import type { Suspect } from '../suspect.js';
 
 /** The results of the plan as it is written. */
@@ -21,7 +21,7 @@ export interface Evidence {
   readonly isReached: (step: Step) => boolean;
 }
 
-export type Situation = Procedure & Evidence;
+export type Situation = UnrolledPlan & Evidence;
 
 /** Finds mistakes that only a simulation shows. */
 export type EvidenceRule = (situation: Situation) => readonly Suspect[];

@@ -3,7 +3,7 @@ import { runsUnknownProgram } from '../../../model/effects.js';
 import { NOT_UNDONE } from '../../../model/mistake-rules.js';
 import { placeOf } from '../../../model/place.js';
 import { insertedStep } from '../../catalogue/mitigation.js';
-import { sharesNode, stretchFrom } from '../procedure/turns.js';
+import { sharesNode, stretchFrom } from '../unrolled/turns.js';
 import type { Suspect } from '../suspect.js';
 import type { EvidenceRule } from './situation.js';
 

@@ -4,7 +4,7 @@ import { NO_WAIT } from '../../../model/mistake-rules.js';
 import { insertedStep } from '../../catalogue/mitigation.js';
 import { type Suspect } from '../suspect.js';
 import type { EvidenceRule } from './situation.js';
-import { unreadWait } from '../procedure/unread-lines.js';
+import { unreadWait } from '../unrolled/unread-lines.js';
 
 /** In milliseconds. It covers the longest reboot that is assumed. */
 const LONG_WAIT = 15 * 60_000;

@@ -1,14 +1,20 @@
 /** Work that can stop the pods of a node follows a drain of that node that succeeded. */
 import { cordons, type StepPart, stepsIn } from '../../../model/procedure.js';
-import { isIdle, type NodeState, stopsPods } from '../lifecycle.js';
+import { isIdle, type NodeState, stopsHost, stopsPods } from '../lifecycle.js';
 import { cordonedRefs } from '../nodes.js';
 import type { PropertyCheck, Visit } from '../observer.js';
-import { collectOutcomes, type Outcome } from '../outcomes.js';
+import { collectOutcomes, type Lapse, type Outcome, undecidedAt } from '../outcomes.js';
 import { isKnownWork } from '../work.js';
 
 /** A restart leaves the pods running, but its author shows that it belongs in a drain. */
-const isMeantForDrain = ({ uncordon, cordonQuery, unread }: NodeState, step: StepPart): boolean =>
-  isKnownWork(step) && !unread && (uncordon ?? cordonQuery) !== undefined;
+const isMeantForDrain = ({ uncordon, wasIdle, cordonQuery, unread }: NodeState, step: StepPart): boolean =>
+  isKnownWork(step) && !unread && ((wasIdle && uncordon) ?? cordonQuery) !== undefined;
+
+/** The rest of the work on a node needs no drain of its own. */
+const followsStop = ({ undrainedStop, uncordon }: NodeState, step: StepPart): boolean =>
+  undrainedStop !== undefined && !uncordon && (stopsHost(undrainedStop) || !stopsHost(step));
+
+const at = (attempt: NonNullable<Outcome['attempt']>): Pick<Outcome, 'attempt' | 'place'> => ({ attempt, place: attempt.at });
 
 export const drainedFirst: PropertyCheck = ({ parts }) => {
   const outcomes = collectOutcomes('drained-first', parts);
@@ -18,44 +24,64 @@ export const drainedFirst: PropertyCheck = ({ parts }) => {
   const isAddressed = (step: StepPart): boolean =>
     named.has(step.node) || steps.some((one) => one.effect === 'uncordon' && one.node === step.node);
 
-  function undrained({ node }: Visit, step: StepPart): Omit<Outcome, 'property' | 'step'> {
-    if (node.unread) return { place: node.unread.at };
-    if (node.uncordon) return { fault: 'uncordoned-early', place: node.uncordon.at };
-    if (node.cordon) return { fault: 'only-cordoned', place: node.cordon.at };
-    if (node.cordonQuery) return { fault: 'cordon-taken-for-drain', place: node.cordonQuery.at };
-    // The drain may be that of this host under another name.
-    if (hasDrains && !named.has(step.node)) return { place: step.at };
-    return { fault: 'no-drain', place: step.at, dependsOnRole: step.effect !== 'unknown' && !isAddressed(step) };
+  function undrained({ node, nodes }: Visit, step: StepPart): Lapse {
+    if (node.uncordon) return { fault: 'uncordoned-early', ...at(node.uncordon) };
+    if (node.cordon) return { fault: 'only-cordoned', ...at(node.cordon) };
+    if (node.cordonQuery) return { fault: 'cordon-taken-for-drain', ...at(node.cordonQuery) };
+    return {
+      fault: 'no-drain',
+      place: step.at,
+      attempt: [...nodes.values()].findLast(isIdle)?.cordon,
+      // The drain may be that of this host under another name.
+      undecidedAt: hasDrains && !named.has(step.node) ? step.at : undefined,
+      dependsOnRole: step.effect !== 'unknown' && !isAddressed(step),
+    };
   }
 
   /** The cluster may have a reason to skip a drain, such as a node without workloads. */
   function settled(outcome: Outcome, _index: number, all: readonly Outcome[]): Outcome[] {
     const isLate = all.some(({ fault, step }) => fault === 'drained-late' && step === outcome.step);
     if (isLate && outcome.fault !== 'drained-late') return [];
+    if (outcome.undecidedAt) return [outcome];
     const isSkipped = (outcome.fault === 'no-drain' || outcome.fault === 'only-cordoned') && outcomes.holdsSomewhere(outcome.step);
-    if (isSkipped) return [{ ...outcome, fault: undefined }];
+    if (isSkipped) return [undecidedAt(outcome.place, outcome)];
     const isNeverDrained = outcome.fault === 'cordon-taken-for-drain' && !outcomes.holdsSomewhere(outcome.step);
     if (!isNeverDrained) return [outcome];
     return stopsPods(outcome.step, {}) ? [{ ...outcome, fault: 'no-drain', place: outcome.step.at }] : [];
   }
 
+  function noteLateDrain({ node, values }: Visit, isReopened: boolean): void {
+    const step = node.undrainedWork;
+    if (step && isIdle(node) && (isReopened || step.nodes)) outcomes.add({ fault: 'drained-late', ...at(node.cordon!), step }, values);
+  }
+
+  /** A later step may move the pods, and a later query may find that they are gone. */
+  function afterFailedDrain({ cordon, unread, unreadCheck }: NodeState): Lapse {
+    const query = unreadCheck?.observes === 'host' ? undefined : unreadCheck;
+    const move = unread?.effect === 'unread' ? unread : undefined;
+    return { fault: 'drain-ignored', ...at(cordon!), undecidedAt: (query ?? move)?.at };
+  }
+
+  function lapseOf(visit: Visit, step: StepPart): Lapse | undefined {
+    const { node } = visit;
+    if (node.drain === 'failed') return afterFailedDrain(node);
+    const needsDrain = stopsPods(step, node) || isMeantForDrain(node, step);
+    if (followsStop(node, step) || !(needsDrain || step.effect === 'stop-service')) return undefined;
+    const lapse = undrained(visit, step);
+    return { ...lapse, undecidedAt: needsDrain ? (node.unread?.at ?? lapse.undecidedAt) : step.at };
+  }
+
   return {
     step(visit, step, isWork) {
       const { node, values } = visit;
-      if (step.effect === 'uncordon' && isIdle(node) && node.undrainedWork)
-        outcomes.add({ fault: 'drained-late', place: node.cordon!.at, step: node.undrainedWork }, values);
-      if (!isWork && !stopsPods(step, node)) return;
-      if (step.effect === 'unknown' && !isWork) return;
-      if (node.drain === 'done') outcomes.hold(step, values);
-      else if (node.drain === 'failed') {
-        // A later step may move the pods, and a later query may find that they are gone.
-        const unread =
-          (node.unreadCheck?.observes === 'host' ? undefined : node.unreadCheck) ??
-          (node.unread?.effect === 'unread' ? node.unread : undefined);
-        outcomes.add(unread ? { place: unread.at, step } : { fault: 'drain-ignored', place: node.cordon!.at, step }, values);
-      } else if (stopsPods(step, node) || isMeantForDrain(node, step)) outcomes.add({ ...undrained(visit, step), step }, values);
-      else if (step.effect === 'stop-service') outcomes.add({ place: step.at, step }, values);
+      if (step.effect === 'uncordon') noteLateDrain(visit, true);
+      if (!isWork && (step.effect === 'unknown' || !stopsPods(step, node))) return;
+      if (node.drain === 'done' || node.isRetired) return outcomes.hold(step, values);
+      const lapse = lapseOf(visit, step);
+      if (lapse) outcomes.add({ ...lapse, step }, values);
     },
+    next: (visit) => noteLateDrain(visit, false),
+    end: (visit) => noteLateDrain(visit, false),
     outcomes: () => outcomes.all().flatMap(settled),
   };
 };

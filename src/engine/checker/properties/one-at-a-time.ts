@@ -1,4 +1,5 @@
 /** No more nodes are out of service than a cluster can spare, counting those that a failure has left out. */
+import type { Place } from '../../../model/place.js';
 import type { NodeRef, StepPart } from '../../../model/procedure.js';
 import { type NodeState, stopsPods } from '../lifecycle.js';
 import { UNLISTED } from '../members.js';
@@ -22,11 +23,11 @@ export const oneAtATime: PropertyCheck = ({ parts }) => {
   const ofBatches = new Set<StepPart>();
   const drainOf = new Map<StepPart, StepPart>();
 
-  function takeNode(visit: Visit, step: StepPart, job: Outcome['place']): void {
+  function takeNode(visit: Visit, step: StepPart, job: Place): void {
     const names = together(visit, (node) => node.job !== undefined);
     const dependsOnRole = step.effect !== 'drain' && step.effect !== 'unknown' && !visit.node.cordon;
-    if (names.length > 1)
-      outcomes.add({ fault: areTooMany(names) ? 'concurrent' : undefined, place: job, step, dependsOnRole }, visit.values);
+    const undecidedAt = areTooMany(names) ? undefined : job;
+    if (names.length > 1) outcomes.add({ fault: 'concurrent', place: job, step, undecidedAt, dependsOnRole }, visit.values);
   }
 
   /** An unknown list that is drained as a whole may be meant as one batch. */
@@ -34,26 +35,44 @@ export const oneAtATime: PropertyCheck = ({ parts }) => {
     const names = together(visit, (node) => node.drain === 'done' && !node.work && !node.job && !node.hasFailed);
     if (names.length === 1) return;
     drainOf.set(step, drain);
-    outcomes.add({ fault: names.length > 2 ? 'all-drained' : undefined, place: drain.at, step }, visit.values);
+    const undecidedAt = names.length > 2 ? undefined : drain.at;
+    outcomes.add({ fault: 'all-drained', place: drain.at, step, attempt: drain, undecidedAt }, visit.values);
   }
 
-  function counts({ fault, step }: Outcome): boolean {
+  /** Only a cluster can tell how many nodes it can spare. */
+  const overlap = (place: Place, step: StepPart, { values }: Visit): void =>
+    outcomes.add({ fault: 'concurrent', place, step, undecidedAt: place }, values);
+
+  /** On a cluster, each step that has taken one of the nodes gets a repair. */
+  function noteOthers(visit: Visit, job: Place | undefined): void {
+    const { name, node, nodes } = visit;
+    for (const [other, { job: own, drain, cordon, work }] of nodes) {
+      const isWaiting = drain === 'done' && !work && node.drain === 'done' && !node.work;
+      const step = work ?? cordon;
+      if (other !== name && step && ((job && own) || isWaiting)) overlap(job ?? step.at, step, visit);
+    }
+  }
+
+  function counts({ fault, step, undecidedAt }: Outcome): boolean {
+    if (undecidedAt) return true;
     if (fault === 'skipped-while-cordoned') return undone.has(step) && !ofBatches.has(step);
     return fault !== 'all-drained' || undone.has(drainOf.get(step)!);
   }
 
   return {
     step(visit, step, isWork, { job, batch }) {
-      const { node, values } = visit;
+      const { node } = visit;
       if (step.effect === 'uncordon' && node.cordon) undone.add(node.cordon);
+      if (step.disrupts && step.nodes!.length > 1) overlap(step.at, step, visit);
       const stops = step.effect !== 'shutdown' && stopsPods(step, node) && (isWork || step.effect !== 'unknown');
       const takes = stops || (isWork && node.drain === 'done' && step.effect !== 'shutdown');
       // Whether services may stop together, or hosts that stay down, depends on their roles.
-      if (!takes && isKnownWork(step) && job && together(visit, (other) => other.job !== undefined).length > 1)
-        outcomes.add({ place: job, step }, values);
+      const isBesideOthers = job !== undefined && together(visit, (other) => other.job !== undefined).length > 1;
+      if (!takes && (step.disrupts ?? isKnownWork(step)) && isBesideOthers) overlap(job, step, visit);
+      if (step.disrupts) noteOthers(visit, job);
       if (!takes) return;
       if (job) takeNode(visit, step, job);
-      else if (batch) outcomes.add({ place: batch, step }, values);
+      else if (batch) overlap(batch, step, visit);
       else if (node.drain === 'done' && !node.work) workInBatch(visit, step, node.cordon!);
     },
     next({ node, values }, { effect }) {
@@ -62,14 +81,12 @@ export const oneAtATime: PropertyCheck = ({ parts }) => {
       if (!cordon || job || !drain || effect !== 'drain') return;
       if (drain === 'done' && !work && !node.hasFailed) ofBatches.add(cordon);
       else if (node.hasFailed && !failedCheck && !node.isOff)
-        outcomes.add(
-          unread ? { place: unread.at, step: cordon } : { fault: 'skipped-while-cordoned', place: cordon.at, step: cordon },
-          values,
-        );
+        outcomes.add({ fault: 'skipped-while-cordoned', place: cordon.at, step: cordon, undecidedAt: unread?.at }, values);
     },
-    throttle({ node, nodes, values }, loop) {
+    throttle(visit, loop) {
+      const { node, nodes } = visit;
       const step = node.work ?? node.cordon;
-      if (node.job && step && nodes.size > 0) outcomes.add({ place: loop, step }, values);
+      if (node.job && step && nodes.size > 0) overlap(loop, step, visit);
     },
     outcomes: () => outcomes.all().filter(counts),
   };

@@ -1,8 +1,8 @@
 /** Every normal end has undone its cordons, or has retired the node. */
 import type { StepPart } from '../../../model/procedure.js';
-import { STALE_SECONDS } from '../lifecycle.js';
+import { isStale } from '../lifecycle.js';
 import type { PropertyCheck, Visit } from '../observer.js';
-import { collectOutcomes, type Outcome } from '../outcomes.js';
+import { collectOutcomes, type Outcome, undecidedAt } from '../outcomes.js';
 
 export const putBack: PropertyCheck = ({ parts }) => {
   const outcomes = collectOutcomes('put-back', parts);
@@ -21,7 +21,7 @@ export const putBack: PropertyCheck = ({ parts }) => {
     workOf.set(cordon.at, work);
     // A procedure may leave its last node cordoned because that has failed a check.
     const unknown = unread ?? (isEnd ? unreadCheck : undefined);
-    if (unknown) outcomes.add({ place: unknown.at, step: cordon }, values);
+    if (unknown) outcomes.add({ fault: 'left-cordoned', place: cordon.at, step: cordon, undecidedAt: unknown.at }, values);
     // A node that was cordoned before the run is meant to stay so.
     const mayBeMeant = unknown ?? node.cordonQuery;
     if (!unread) outcomes.add({ fault: mayBeMeant ? 'never-uncordoned' : 'left-cordoned', place: cordon.at, step: cordon }, values);
@@ -29,33 +29,38 @@ export const putBack: PropertyCheck = ({ parts }) => {
 
   function settled(outcome: Outcome): Outcome[] {
     const { fault, step, place } = outcome;
-    if (!fault || fault === 'uncordoned-before-return') return [outcome];
+    if (fault === 'uncordoned-before-return' || fault === 'other-uncordoned') return [outcome];
     if (outcomes.holdsSomewhere(step)) return fault === 'left-cordoned' ? [outcome] : [];
     const work = workOf.get(place)!;
     const mayRetire = work.effect === 'unknown' && !awaited.has(work);
     const unknown = retirements.get(step) ?? strayUncordon ?? (mayRetire || work.effect === 'unread' ? work : undefined);
-    return [unknown ? { ...outcome, fault: undefined, place: unknown.at } : { ...outcome, fault: 'never-uncordoned' }];
+    const never: Outcome = { ...outcome, fault: 'never-uncordoned' };
+    return [unknown ? undecidedAt(unknown.at, never) : never];
   }
 
   return {
-    step({ node, values }, step) {
+    step({ node, nodes, values }, step) {
       if (step.effect === 'retire' && node.cordon) retirements.set(node.cordon, step);
       if (step.effect !== 'uncordon') return;
       if (node.cordon && node.work) outcomes.hold(node.cordon, values);
       if (!node.cordon && !node.work) strayUncordon ??= step;
+      for (const { cordon, work } of step.nodes && !node.cordon ? nodes.values() : [])
+        if (cordon && work) outcomes.add({ fault: 'other-uncordoned', place: step.at, step: cordon, undecidedAt: step.at }, values);
     },
     check({ node, values }, { observes, canFail, node: watched }) {
       const { hastyUncordon, unchecked } = node;
       const awaitsReturn =
         observes === 'renewed' ||
         observes === 'down' ||
-        (observes === 'ready' && node.paused! >= STALE_SECONDS) ||
+        (observes === 'ready' && !isStale(node)) ||
         (observes === 'unknown' && canFail && watched !== undefined);
       if (hastyUncordon && awaitsReturn)
-        outcomes.add({ fault: 'uncordoned-before-return', place: hastyUncordon.at, step: unchecked! }, values);
+        outcomes.add({ fault: 'uncordoned-before-return', place: hastyUncordon.at, step: unchecked!, attempt: hastyUncordon }, values);
       if (node.work && (observes === 'ready' || observes === 'renewed')) awaited.add(node.work);
     },
-    next: (visit) => visit.node.job ?? leave(visit, false),
+    // The work on a batch of drained nodes takes no further one out of service.
+    next: (visit, { nodes = [] }) =>
+      visit.node.job || nodes.some((name) => visit.nodes.get(name)?.drain) ? undefined : leave(visit, false),
     end: (visit) => leave(visit, true),
     outcomes: () => outcomes.all().flatMap(settled),
   };

@@ -16,7 +16,8 @@ function outcomesOf(text, options = {}) {
   return outcomes;
 }
 
-const faultsOf = (text, options = {}) => [...new Set(outcomesOf(text, options).flatMap(({ fault }) => fault ?? []))].sort();
+const faultsOf = (text, options = {}) =>
+  [...new Set(outcomesOf(text, options).flatMap(({ fault, undecidedAt }) => (undecidedAt ? [] : fault)))].sort();
 
 const ROLLING = 'workers, serial: 1';
 const HOST = '{{ inventory_hostname }}';
@@ -152,7 +153,10 @@ test('every property holds for a rolling play, and none is decided by a number o
   assert.equal(outcomesOf(play(ROLLING, ...SOUND)), []);
   for (const serial of ['2', "'{{ size }}'"])
     assert.equal(
-      outcomesOf(play(`workers, serial: ${serial}`, ...SOUND)).map(({ property, fault }) => [property, fault]),
+      outcomesOf(play(`workers, serial: ${serial}`, ...SOUND)).map(({ property, fault, undecidedAt }) => [
+        property,
+        undecidedAt ? undefined : fault,
+      ]),
       [['one-at-a-time', undefined]],
     );
 });

@@ -1,28 +1,27 @@
-/** The second table: the order of an upgrade (https://kubernetes.io/releases/version-skew-policy/#supported-component-upgrade-order). */
+/** In order: the API servers are upgraded before the kubelets (https://kubernetes.io/releases/version-skew-policy/#supported-component-upgrade-order). */
 import { upgradesKubelet } from '../../../engine/judge/facts/drain-protection.js';
 import { distributionOn } from '../../../kubernetes/platforms/components.js';
-import { platformOf } from '../../../kubernetes/platforms/detect.js';
 import { nodeNames } from '../../../kubernetes/procedure/site.js';
 import { namesInventedObject } from '../../../model/assumed-cluster.js';
-import { callsOf } from '../../../model/effects.js';
-import { findNode } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
 import { memoize } from '../../../model/memoize.js';
-import { WORK_FAILURE_IGNORED, WRONG_ORDER } from '../../../model/mistake-rules.js';
+import { WRONG_ORDER } from '../../../model/mistake-rules.js';
 import { placeOf, samePlace } from '../../../model/place.js';
-import { type ActionStep, actionsOf } from '../../../model/plan.js';
-import { registered } from '../../../model/registry.js';
+import { actionsOf } from '../../../model/plan.js';
 import { mapSequences } from '../../catalogue/fresh-checks.js';
 import { insertedStep } from '../../catalogue/mitigation.js';
 import type { Restructure } from '../../catalogue/node-order.js';
-import { errorOf, placeOfHosts, warningOf } from '../suspect.js';
-import type { Fault, Stage, Visit } from './stage.js';
-import { hasServer, isOnOtherNodes, isServer, type Procedure, sharesNode, stretchBefore, stretchFrom, type Turn } from './turns.js';
-import { unreadStep } from './unread-lines.js';
+import { errorOf, placeOfHosts } from '../suspect.js';
+import type { Need } from '../../../model/procedure.js';
+import type { Relations } from '../unrolled/procedure.js';
+import { type Describe, factsOn } from './found.js';
+import type { Fault, Visit } from '../unrolled/visits.js';
+import { hasServer, isOnOtherNodes, isServer, type UnrolledPlan, sharesNode, stretchFrom, type Turn } from '../unrolled/turns.js';
+import { unreadStep } from '../unrolled/unread-lines.js';
 
 const SERVER_COMPONENTS: readonly unknown[] = ['control-plane', 'kube-apiserver', 'kubernetes'];
 
-function upgradesServer(procedure: Procedure, turn: Turn): boolean {
+function upgradesServer(procedure: UnrolledPlan, turn: Turn): boolean {
   const { action, component } = turn.step;
   if (action !== 'upgrade') return false;
   const isOfWholeNode = component === undefined || distributionOn(component) !== undefined;
@@ -30,7 +29,7 @@ function upgradesServer(procedure: Procedure, turn: Turn): boolean {
 }
 
 /** Moves the work on control-plane nodes, up to their last upgrade, ahead of the work on the first upgraded worker. */
-function serversFirst(procedure: Procedure, early: Turn, late: Turn): Restructure {
+function serversFirst(procedure: UnrolledPlan, early: Turn, late: Turn): Restructure {
   const { inventory, turns } = procedure;
   const topOf = ({ groups, step }: Turn): string => (groups[0] ?? step).id;
   if (topOf(early) === topOf(late)) {
@@ -76,9 +75,9 @@ const afterOwnServer =
       return own && server ? sequence.flatMap((other) => (other === own ? [] : other === server ? [server, own] : other)) : sequence;
     });
 
-const NEWER = errorOf('typical', 'a kubelet is newer than an API server, which Kubernetes does not support');
+export const NEWER = errorOf('typical', 'a kubelet is newer than an API server, which Kubernetes does not support');
 
-const isOfServers = ({ inventory, work }: Visit): boolean => work.nodes.every((node) => isServer(inventory, node));
+export const isOfServers = ({ inventory, work }: Visit): boolean => work.nodes.every((node) => isServer(inventory, node));
 
 const upgradeTurns = memoize((turns: readonly Turn[]) =>
   turns.filter(({ step }) => step.action === 'upgrade' && step.component !== 'kubelet'),
@@ -93,16 +92,6 @@ function serverUpgrades(visit: Visit): Turn[] {
   return all.filter(({ step }) => to === undefined || step.to === undefined || minorOf(step.to) === minorOf(to));
 }
 
-/** The last upgrade that must precede the work: that of the node's own API server, or else of the last one. */
-function lastServerUpgrade(visit: Visit): Turn[] {
-  const all = serverUpgrades(visit);
-  const own = all.filter((turn) => turn.nodes.length === 0 || sharesNode(turn, visit.work));
-  const isInOwnTurn = own.every(({ index, groups }) => index < visit.work.index || groups[0] === visit.work.groups[0]);
-  const relevant = isOfServers(visit) && isInOwnTurn ? own : all;
-  const isFirstOnItsNodes = (turn: Turn): boolean => relevant.find((other) => other === turn || sharesNode(other, turn)) === turn;
-  return relevant.filter(isFirstOnItsNodes).slice(-1);
-}
-
 /** Whether the line of the work takes that server too, ahead of its upgrade. No other order of the hosts then repairs it. */
 function includesServer(late: Turn, { turnsOn, work }: Visit): boolean {
   const isInSameLoop = work.groups.length > 0 && work.groups[0] === late.groups[0];
@@ -112,7 +101,7 @@ function includesServer(late: Turn, { turnsOn, work }: Visit): boolean {
 function tooLate(late: Turn, visit: Visit): Fault {
   const { work } = visit;
   const isInOneTurn = isOfServers(visit) && work.groups[0] === late.groups[0];
-  if (isInOneTurn || (!isOfServers(visit) && includesServer(late, visit))) {
+  if (isInOneTurn || includesServer(late, visit)) {
     const fault = "upgrades the kubelet before its node's API server";
     const words = { message: `this step ${fault}`, fault, repair: 'upgrade the API server first' };
     const restructure = isInOneTurn ? afterOwnServer(work, late) : serversFirst(visit, work, late);
@@ -135,11 +124,10 @@ function isOnlyOfInventedServer(late: Turn, visit: Visit): boolean {
   return late.nodes.every(namesInventedObject) && isForAllNodes && followsServer;
 }
 
-export const SERVERS_FIRST: Stage<{ readonly nodes: readonly []; readonly turn: Turn }> = {
-  isNeeded: upgradesNode,
-  attempts: (visit) => lastServerUpgrade(visit).map((turn) => ({ nodes: [], turn })),
-  isInPlace: ({ turn }, { work }) => turn.index < work.index,
-  misplaced: ({ turn }, visit) => ({ ...tooLate(turn, visit), ...(isOnlyOfInventedServer(turn, visit) && { reach: 'some' }) }),
+/** The repair moves the last of the late upgrades. */
+export const describeEarlyKubelet: Describe = (visit, found, all) => {
+  const late = all.filter(({ outcome }) => outcome.fault === found.outcome.fault).at(-1)!.other!;
+  return { ...tooLate(late, visit), ...(isOnlyOfInventedServer(late, visit) && { reach: 'some' }) };
 };
 
 function withServerUpgrade({ step, groups }: Turn): Restructure {
@@ -160,18 +148,12 @@ function withServerUpgrade({ step, groups }: Turn): Restructure {
 
 const serversOf = memoize((inventory: Visit['inventory']) => nodeNames(inventory, { names: [], role: 'control-plane' }));
 
-function omittedServers(visit: Visit): string[] {
-  const upgraded = serverUpgrades(visit);
-  return serversOf(visit.inventory).filter((node) => !upgraded.some(({ nodes }) => nodes.length === 0 || nodes.includes(node)));
-}
-
 /** If the plan upgrades no API server, only a snapshot shows whether they have the version already. */
-function serversOmitted(visit: Visit): Fault {
+export const describeOmittedServers: Describe = (visit, _, all) => {
+  const omitted = all.flatMap(({ outcome: { fault, node } }) => (fault === 'server-omitted' ? node! : []));
   const { turns, work } = visit;
   const last = serverUpgrades(visit).at(-1);
-  const fault = last
-    ? `leaves ${firstOf(omittedServers(visit), 3)} out of the control plane's upgrade`
-    : 'upgrades kubelets before the control plane';
+  const fault = last ? `leaves ${firstOf(omitted, 3)} out of the control plane's upgrade` : 'upgrades kubelets before the control plane';
   return {
     rule: WRONG_ORDER,
     place: placeOfHosts(visit, last ?? work),
@@ -180,91 +162,32 @@ function serversOmitted(visit: Visit): Fault {
     repair: `upgrade all control-plane nodes to ${work.step.to} first`,
     unread: unreadStep(visit, [undefined, ...turns.slice(0, work.index)], (turn) => turn.nodes.length === 0 || hasServer(visit, turn)),
     restructure: withServerUpgrade(work),
-    ...(last && !omittedServers(visit).some(namesInventedObject) ? NEWER : { reach: 'some' }),
+    ...(last && !omitted.some(namesInventedObject) ? NEWER : { reach: 'some' }),
   };
-}
-
-export const ALL_SERVERS: Stage<Turn> = {
-  isNeeded: (visit) => upgradesNode(visit) && visit.work.step.to !== undefined && omittedServers(visit).length > 0,
-  attempts: () => [],
-  missing: serversOmitted,
 };
 
-const installerCalls = (step: ActionStep): { readonly applies: boolean }[] =>
-  callsOf(step).flatMap(({ effect }) => (effect.kind === 'installer-upgrade' ? effect : []));
+const ANY_VERSION = 'API server';
+const UNKNOWN_VERSION = 'API server of an unknown version';
+const upgradeTo = (version: string | undefined): string => (version === undefined ? UNKNOWN_VERSION : `API server ${minorOf(version)}`);
 
-const runsInstaller = ({ step }: Turn): boolean => step.installer !== undefined || installerCalls(step).length > 0;
-
-function onWorker({ inventory, work }: Visit): Fault | undefined {
-  if (!work.nodes.some((node) => findNode(inventory, node) && !isServer(inventory, node))) return undefined;
-  const { upgradeFirst, upgradeOthers } = platformOf(inventory)?.setupTool ?? registered('defaultPlatform').setupTool!;
-  const fault = `runs ${upgradeFirst} on a worker`;
-  return {
-    rule: WRONG_ORDER,
-    place: placeOf(work.step, 'command'),
-    message: `this ${fault}, which lacks the files of a control-plane node`,
-    fault,
-    repair: `run ${upgradeOthers} on workers`,
-    isSimulated: false,
-    ...errorOf('any', 'the command fails, and the node is not upgraded'),
-  };
+/** The kubelet of a control-plane node need only follow that node's own API server. */
+function neededServers(visit: Visit): Need[] {
+  const { inventory, work } = visit;
+  const { to } = work.step;
+  const facts = to === undefined ? [ANY_VERSION] : [upgradeTo(to), UNKNOWN_VERSION];
+  const servers = serversOf(inventory);
+  if (servers.length === 0) return [{ facts, ifLate: 'kubelet-before-server' }];
+  const mustPrecede = (node: string): boolean => !isOfServers(visit) || work.nodes.includes(node);
+  return servers.map((node) => ({
+    facts,
+    node,
+    ...(mustPrecede(node) && { ifLate: 'kubelet-before-server' }),
+    ...(to !== undefined && { ifMissing: 'server-omitted' }),
+  }));
 }
 
-export const APPLY_ON_SERVER: Stage<Turn> = {
-  isNeeded: ({ work }) => installerCalls(work.step).some(({ applies }) => applies),
-  attempts: ({ work }) => [work],
-  tooWeak: (_, visit) => onWorker(visit),
-};
-
-function installerOmitted(visit: Visit): Fault {
+export const upgradeRelations: Relations = (visit, nodes) => {
   const { work } = visit;
-  const { upgradeOthers } = platformOf(visit.inventory)!.setupTool!;
-  const fault = `upgrades the kubelet of a node on which nothing runs ${upgradeOthers}`;
-  return {
-    rule: WRONG_ORDER,
-    place: placeOf(work.step, 'to'),
-    message: `this step ${fault}`,
-    fault,
-    repair: `run ${upgradeOthers} on the node first`,
-    unread: unreadStep(visit, [undefined, ...visit.turnsOn(work.nodes[0]!).filter(({ index }) => index < work.index)]),
-    isSimulated: false,
-    ...(isOfServers(visit) ? NEWER : warningOf('typical', 'the new kubelet runs with the configuration of the old one')),
-  };
-}
-
-const isKubeletPackage = ({ step, nodes }: Turn): boolean => step.action === 'upgrade' && step.component === 'kubelet' && nodes.length > 0;
-
-/** The setup tool upgrades the static Pods of a node, and the configuration of its kubelet. With a snapshot, the versions are compared instead. */
-export const INSTALLER_FIRST: Stage<Turn> = {
-  isNeeded: ({ inventory, work }) =>
-    inventory.assumed !== undefined && isKubeletPackage(work) && platformOf(inventory)?.setupTool !== undefined,
-  attempts: ({ turnsOn, work }) => turnsOn(work.nodes[0]!).filter(runsInstaller),
-  missing: installerOmitted,
-};
-
-/** The later start of a new kubelet on the node. Its package may have been installed, and have started it once, before the work. */
-function kubeletStartAfter(visit: Visit): Turn | undefined {
-  const { stretch } = stretchFrom(visit, visit.work);
-  const isInstalled = stretchBefore(visit, visit.work).stretch.some(isKubeletPackage);
-  const restarts = ({ step }: Turn): boolean => step.component === 'kubelet' && step.action === 'restart' && step.operation !== 'stop';
-  return stretch.find(isKubeletPackage) ?? (isInstalled ? stretch.find(restarts) : undefined);
-}
-
-function ignoredFailure(visit: Visit): Fault {
-  const { step } = visit.work;
-  return {
-    rule: WORK_FAILURE_IGNORED,
-    place: placeOf(step, 'command'),
-    message: `the kubelet is ${isKubeletPackage(kubeletStartAfter(visit)!) ? 'upgraded' : 'restarted'} even if this command fails`,
-    fault: 'ignores a failed upgrade',
-    repair: 'stop if the command fails',
-    isSimulated: false,
-    ...warningOf('any', 'a node that is only half upgraded gets pods again'),
-  };
-}
-
-export const INSTALLER_FAILURE: Stage<Turn> = {
-  isNeeded: (visit) => runsInstaller(visit.work) && kubeletStartAfter(visit) !== undefined,
-  attempts: ({ work }) => [work],
-  tooWeak: ({ step }, visit) => (step.onFailure === 'continue' ? ignoredFailure(visit) : undefined),
+  if (upgradesServer(visit, work)) return { provides: [ANY_VERSION, upgradeTo(work.step.to)].flatMap((name) => factsOn(name, nodes)) };
+  return upgradesNode(visit) ? { needs: neededServers(visit) } : {};
 };

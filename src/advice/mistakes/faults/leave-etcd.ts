@@ -13,9 +13,11 @@ import { DEAD_MEMBER } from '../../../model/mistake-rules.js';
 import { placeOf } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
 import { warningOf } from '../suspect.js';
-import type { Fault, Stage, Visit } from './stage.js';
-import { isServer, type Procedure, type Turn } from './turns.js';
-import { hintedAfter } from './unread-lines.js';
+import type { Relations } from '../unrolled/procedure.js';
+import { type Describe, factsOn } from './found.js';
+import type { Visit } from '../unrolled/visits.js';
+import { isServer, type UnrolledPlan, type Turn } from '../unrolled/turns.js';
+import { hintedAfter } from '../unrolled/unread-lines.js';
 
 /** An unknown program has the same tag, but no subcommand. */
 export const removesMember = (step: ActionStep): boolean =>
@@ -26,7 +28,7 @@ export const removesMember = (step: ActionStep): boolean =>
 const discardsHost = ({ step }: Turn): boolean => hasTrait(step.action, 'discardsHost') || step.retires === true;
 
 /** The control-plane nodes whose Node objects or hosts a turn removes. */
-function removedBy({ inventory }: Procedure, turn: Turn): string[] {
+function removedBy({ inventory }: UnrolledPlan, turn: Turn): string[] {
   const deleted = callsOf(turn.step).flatMap(({ effect }) => (effect.kind === 'delete-nodes' ? nodeNames(inventory, effect.nodes) : []));
   const isOfOwnNodes = (discardsHost(turn) && !turn.step.keepsEtcdMember) || deleted.some(isNodeVariable);
   // An assumed cluster lacks a node that the runbook only deletes.
@@ -52,13 +54,7 @@ function retires(node: string, visit: Visit): boolean {
   return !isTeardown && (isDiscarded || !turnsOn(node).some((turn) => turn.index > work.index && registers(turn)));
 }
 
-/** A command may name any member, wherever it runs. */
-function hasRemoval(node: string, { turns, turnsOn }: Visit): boolean {
-  const isOpen = ({ step }: Turn): boolean => step.action === 'run' || step.member !== undefined;
-  return [...turnsOn(node), ...turns.filter(isOpen)].some(({ step }) => removesMember(step));
-}
-
-function memberStays(visit: Visit): Fault | undefined {
+export const describeDeadMember: Describe = (visit) => {
   const { turns, work } = visit;
   const everywhere = [undefined, ...turns];
   if (hintedAfter(visit, everywhere, 'words', 'leave-etcd')) return undefined;
@@ -74,11 +70,17 @@ function memberStays(visit: Visit): Fault | undefined {
     isSimulated: false,
     ...warningOf('any', 'the dead member still counts toward quorum, and a replacement may be unable to join'),
   };
-}
+};
 
-export const LEAVE_ETCD: Stage<Turn> = {
-  isNeeded: (visit) =>
-    removedBy(visit, visit.work).some((node) => leavesStaleMembers(visit.inventory) && !hasRemoval(node, visit) && retires(node, visit)),
-  attempts: () => [],
-  missing: memberStays,
+const REMOVAL = 'removal of the etcd member';
+
+/** A command may name any member, wherever it runs. */
+export const etcdMemberRelations: Relations = (visit, nodes) => {
+  const { inventory, work } = visit;
+  const isOpen = work.step.action === 'run' || work.step.member !== undefined;
+  const retired = removedBy(visit, work).filter((node) => leavesStaleMembers(inventory) && retires(node, visit));
+  return {
+    provides: removesMember(work.step) ? factsOn(REMOVAL, isOpen ? [] : nodes) : [],
+    needs: retired.map((node) => ({ facts: [REMOVAL], node, ifMissing: 'member-stays' })),
+  };
 };

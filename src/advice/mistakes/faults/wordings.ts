@@ -1,5 +1,5 @@
-/** What a report says about each way to break a property. */
-import type { Fault } from '../../engine/checker/outcomes.js';
+/** What a report says about each way to break a property, if no simulated step says more. */
+import type { NodeFault } from '../../../engine/checker/outcomes.js';
 import {
   FAILURE_IGNORED,
   NO_DRAIN,
@@ -9,18 +9,18 @@ import {
   UNCORDONED_EARLY,
   WRONG_ORDER,
   WRONG_WAIT,
-} from '../../model/mistake-rules.js';
-import { errorOf, type Suspect, warningOf } from './suspect.js';
+} from '../../../model/mistake-rules.js';
+import { errorOf, type Suspect, warningOf } from '../suspect.js';
 
 type Wording = Pick<Suspect, 'rule' | 'message' | 'fault' | 'repair' | 'reach' | 'consequence'>;
 
-const PODS_STOP = 'pods stop regardless of their PodDisruptionBudgets, and requests to them fail';
-const SPREADS = 'a change that breaks one node goes on to break all the others';
+export const PODS_STOP = 'pods stop regardless of their PodDisruptionBudgets, and requests to them fail';
+export const SPREADS = 'a change that breaks one node goes on to break all the others';
 const ALL_REPLICAS = 'all replicas of an application can be down together';
 const STAYS_OUT = 'the cluster loses one more node with each step';
 const AWAIT_NODE = 'wait until the node reports a new boot ID or version and is Ready, and stop if it does not';
 
-export const WORDINGS: Readonly<Record<Fault, Wording>> = {
+export const WORDINGS: Readonly<Record<NodeFault, Wording>> = {
   'no-drain': {
     rule: NO_DRAIN,
     message: 'this step works on a node that is not drained',

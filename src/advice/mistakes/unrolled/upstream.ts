@@ -1,7 +1,7 @@
 /** The steps of a built-in model are not in the user's text. The user chooses the playbook, its hosts and its variables. */
 import { NO_DRAIN, NO_WAIT, TOO_MANY, WRONG_ORDER, WRONG_WAIT } from '../../../model/mistake-rules.js';
 import { samePlace } from '../../../model/place.js';
-import type { Fault, Visit } from './stage.js';
+import type { Fault, Visit } from './visits.js';
 import { hasServer } from './turns.js';
 
 /** The playbook has its own waits, and its own order of the steps on a control-plane node. */

@@ -1,39 +1,26 @@
-/** The stage "drain". A node stops with its pods, or its drain does not protect them. */
-import { stopsPods, upgradesKubelet } from '../../../../engine/judge/facts/drain-protection.js';
-import { platformOf } from '../../../../kubernetes/platforms/detect.js';
-import { hasTrait } from '../../../../model/actions.js';
-import { findNode } from '../../../../model/inventory.js';
-import { firstOf } from '../../../../model/list.js';
-import { NO_DRAIN } from '../../../../model/mistake-rules.js';
-import { placeOf } from '../../../../model/place.js';
-import type { ActionStep, Step } from '../../../../model/plan.js';
-import { drainBefore, mayStopKubelet, uncordonAfter } from '../../../catalogue/drains.js';
-import { awaitingReboot, inLoopOfItsOwn } from '../../../catalogue/recovery.js';
-import { errorOf, type Stakes, type StepEdit, warningOf } from '../../suspect.js';
-import type { Fault, Stage, Visit } from '../stage.js';
-import { isOnOtherNodes, onlyWaits, type Procedure, sharesNode, stretchBefore, stretchFrom, type Turn } from '../turns.js';
-import { omittedAfter, unreadStep } from '../unread-lines.js';
+/** Drained first: a node stops with its pods, or its drain does not protect them. */
+import { hasNothingToFailOn, stopsPods, upgradesKubelet } from '../../../engine/judge/facts/drain-protection.js';
+import { platformOf } from '../../../kubernetes/platforms/detect.js';
+import { hasTrait } from '../../../model/actions.js';
+import { findNode } from '../../../model/inventory.js';
+import { firstOf } from '../../../model/list.js';
+import { NO_DRAIN } from '../../../model/mistake-rules.js';
+import { placeOf } from '../../../model/place.js';
+import type { ActionStep, Step } from '../../../model/plan.js';
+import { pick } from '../../../model/values.js';
+import { drainBefore, mayStopKubelet, uncordonAfter } from '../../catalogue/drains.js';
+import { awaitingReboot, inLoopOfItsOwn } from '../../catalogue/recovery.js';
+import { errorOf, type Stakes, type StepEdit, warningOf } from '../suspect.js';
+import type { Fault, Visit } from '../unrolled/visits.js';
+import { type Describe, mayBeOwn } from './found.js';
+import { PODS_STOP, WORDINGS } from './wordings.js';
+import { isOnOtherNodes, onlyWaits, type UnrolledPlan, sharesNode, stretchBefore, stretchFrom, type Turn } from '../unrolled/turns.js';
+import { omittedAfter, unreadStep } from '../unrolled/unread-lines.js';
 
 export const stopsKubelet = ({ action, operation, component }: ActionStep): boolean =>
   action === 'restart' && operation === 'stop' && component === 'kubelet';
 
-export const needsDrain = (turn: Pick<Turn, 'step'>): boolean => stopsPods(turn) || stopsKubelet(turn.step) || upgradesKubelet(turn.step);
-
-const empties = ({ step: { action } }: Turn): boolean => action === 'drain' || action === 'evict';
-
-/** The steps on a node since it was last given pods after some work. An uncordon before the work is another mistake. */
-function turnsSinceOpen({ turnsOn, work }: Visit, node: string): Turn[] {
-  const earlier = turnsOn(node).filter(({ index }) => index < work.index);
-  const lastWork = earlier.findLastIndex(needsDrain);
-  const opened = earlier.findLastIndex(({ step }) => step.action === 'uncordon');
-  return opened > lastWork && lastWork >= 0 && !earlier.slice(lastWork).some(empties) ? earlier.slice(opened) : earlier;
-}
-
-/** Of a batch, the first node that no step has emptied. */
-function subjectOf(visit: Visit): string | undefined {
-  const nodes = visit.work.nodes.filter((node) => findNode(visit.inventory, node));
-  return nodes.find((node) => !turnsSinceOpen(visit, node).some(empties)) ?? nodes[0];
-}
+const needsDrain = (turn: Pick<Turn, 'step'>): boolean => stopsPods(turn) || stopsKubelet(turn.step) || upgradesKubelet(turn.step);
 
 /** The work that follows on the same nodes. */
 const workAfter = (visit: Visit): Turn[] =>
@@ -67,10 +54,8 @@ function drainingEdits(visit: Visit, flags?: ActionStep['flags']): StepEdit[] {
   ];
 }
 
-const PODS_STOP = 'pods stop regardless of their PodDisruptionBudgets, and requests to them fail';
-
 /** A shutdown of most nodes leaves the pods nowhere to go, so a drain would not help. */
-export function stopsWholeCluster({ inventory, turns }: Procedure, work: Turn): boolean {
+function stopsWholeCluster({ inventory, turns }: UnrolledPlan, work: Turn): boolean {
   if (work.step.action !== 'shutdown') return false;
   const lastStart = turns.findLastIndex(({ step, index }) => index < work.index && step.action === 'start');
   const nextStart = turns.findIndex(({ step, index }) => index > work.index && step.action === 'start');
@@ -132,9 +117,7 @@ function cordonAlone({ step, nodes }: Turn, visit: Visit): Fault {
   return {
     ...missing(visit),
     place: placeOf(step, 'action'),
-    message: 'a cordon moves no pods, so the node stops with them',
-    fault: 'cordons the node and does not drain it',
-    repair: 'drain the node instead',
+    ...pick(WORDINGS['only-cordoned'], ['message', 'fault', 'repair']),
     edits: [...removal, ...drainingEdits(visit)],
   };
 }
@@ -169,37 +152,27 @@ function ofOtherNode(drain: Turn, visit: Visit): Fault {
   };
 }
 
-/** The node's own drain, or else its cordon, a drain that is followed by no work of its own, and a drain after the work. */
-function attempts(visit: Visit): Turn[] {
-  const own = turnsSinceOpen(visit, subjectOf(visit)!);
-  const drain = own.findLast(empties);
-  if (drain) return [drain];
-  const isIdle = (turn: Turn): boolean =>
-    turn.step.action === 'drain' &&
-    !visit
-      .turnsOn(turn.nodes[0] ?? '')
-      .some((later) => later.index > turn.index && later.index <= visit.work.index + 1 && needsDrain(later));
-  const idle = approachOf(visit).findLast((turn) => turn && isOnOtherNodes(turn, visit.work) && isIdle(turn));
-  const later = workAfter(visit);
-  const late = later.find((turn) => turn.step.action === 'drain' && !later.some((other) => other.index > turn.index && needsDrain(other)));
-  return [idle, late, own.findLast(({ step }) => step.action === 'cordon')].filter((turn) => turn !== undefined);
-}
+export const describeUndrained: Describe = (visit, { outcome, other }) => {
+  const { inventory, work } = visit;
+  if (!needsDrain(work) || !work.nodes.some((node) => findNode(inventory, node))) return undefined;
+  if (outcome.fault === 'drained-late') return tooLate(other!, visit);
+  if (outcome.fault === 'only-cordoned') return dryRun(visit) ?? cordonAlone(other!, visit);
+  const isOfOtherNode = outcome.fault === 'no-drain' && other?.step.action === 'drain' && approachOf(visit).includes(other);
+  if (!isOfOtherNode) return dryRun(visit) ?? missing(visit);
+  return mayBeOwn(visit, other) ? undefined : ofOtherNode(other, visit);
+};
 
-/** The rest of the work on a node needs no drain of its own. */
-function isNeeded(visit: Visit): boolean {
-  const node = needsDrain(visit.work) ? subjectOf(visit) : undefined;
-  if (node === undefined) return false;
-  const own = turnsSinceOpen(visit, node);
-  const earlierWork = own.slice(own.findLastIndex(empties) + 1).filter(needsDrain);
-  return earlierWork.length === 0 || (stopsPods(visit.work) && !earlierWork.some(stopsPods));
-}
-
-export const DRAIN: Stage<Turn> = {
-  isNeeded,
-  attempts,
-  isInPlace: (attempt, { work }) => attempt.index < work.index,
-  missing: (visit) => dryRun(visit) ?? missing(visit),
-  tooWeak: (attempt, visit) => (empties(attempt) ? undefined : (dryRun(visit) ?? cordonAlone(attempt, visit))),
-  misplaced: tooLate,
-  onOtherNodes: ofOtherNode,
+/** `work` is the drain. */
+export const describeIgnoredDrain: Describe = (visit, { other }) => {
+  const { step, nodes } = visit.work;
+  if (step.unwritten || step.onFailure !== 'continue') return undefined;
+  const cannotFail = hasNothingToFailOn({ step, nodes, nodeCount: nodes.length }, visit.inventory);
+  const isPointless = visit.turnsOn(nodes[0]!).some((turn) => turn.index >= other!.index && stopsWholeCluster(visit, turn));
+  const { consequence, ...words } = WORDINGS['drain-ignored'];
+  return {
+    ...words,
+    place: placeOf(step, 'action'),
+    edits: [[step.id, (own) => [{ ...own, onFailure: 'stop' }]]],
+    ...(isPointless ? { reach: 'some' } : warningOf(cannotFail ? 'typical' : 'any', consequence!.text)),
+  };
 };

@@ -8,9 +8,13 @@ import { CERTIFICATES_NOT_LOADED, WORK_FAILURE_IGNORED } from '../../../model/mi
 import { placeOf } from '../../../model/place.js';
 import { isExcerpt } from '../../../model/plan.js';
 import { warningOf } from '../suspect.js';
-import type { Fault, Stage, Visit } from './stage.js';
-import { stretchFrom, type Turn } from './turns.js';
-import { unreadStep } from './unread-lines.js';
+import { memoize } from '../../../model/memoize.js';
+import type { Need } from '../../../model/procedure.js';
+import type { Relations } from '../unrolled/procedure.js';
+import { type Describe, factsOn } from './found.js';
+import type { Visit } from '../unrolled/visits.js';
+import type { Turn } from '../unrolled/turns.js';
+import { unreadStep } from '../unrolled/unread-lines.js';
 
 export const NOT_LOADED = {
   fault: 'leaves the control plane with its old certificates',
@@ -35,7 +39,8 @@ const mayRestart = (turn: Turn): boolean =>
   hasTag(turn.step, 'restarts-static-pods') ||
   stopsContainers(turn);
 
-function ignoredFailure({ work: { step } }: Visit): Fault {
+/** A failed renewal leaves the old files in place, but here they are gone. */
+export const describeIgnoredCredentials: Describe = ({ work: { step } }) => {
   return {
     rule: WORK_FAILURE_IGNORED,
     place: placeOf(step, 'command'),
@@ -45,16 +50,9 @@ function ignoredFailure({ work: { step } }: Visit): Fault {
     isSimulated: false,
     ...warningOf('any', 'components can restart without their credentials'),
   };
-}
-
-/** A failed renewal leaves the old files in place, but here they are gone. */
-export const CREDENTIALS_FAILURE: Stage<Turn> = {
-  isNeeded: (visit) => regenerates(visit) && stretchFrom(visit, visit.work).stretch.slice(1).some(mayRestart),
-  attempts: ({ work }) => [work],
-  tooWeak: ({ step }, visit) => (step.onFailure === 'continue' ? ignoredFailure(visit) : undefined),
 };
 
-function notLoaded(visit: Visit): Fault {
+export const describeUnloadedCredentials: Describe = (visit) => {
   const { turns, work } = visit;
   return {
     rule: CERTIFICATES_NOT_LOADED,
@@ -65,7 +63,7 @@ function notLoaded(visit: Visit): Fault {
     isSimulated: false,
     ...warningOf('any', 'the control plane fails when the old certificates expire'),
   };
-}
+};
 
 /** A rule file judges the renewals whose nodes are known. One restart loads all new files. */
 function needsRestart(visit: Visit): boolean {
@@ -74,8 +72,18 @@ function needsRestart(visit: Visit): boolean {
   return replaces && !isExcerpt(plan) && turns.findLast((turn) => renews(turn) || generates(turn)) === work;
 }
 
-export const CREDENTIALS_LOADED: Stage<Turn> = {
-  isNeeded: needsRestart,
-  attempts: ({ turns, work }) => turns.slice(work.index).filter(mayRestart),
-  missing: notLoaded,
+const CREDENTIALS = 'credentials';
+const RESTART = 'restart';
+
+const generatesAny = memoize((turns: readonly Turn[]): boolean => turns.some((turn) => renews(turn) || generates(turn)));
+
+export const credentialRelations: Relations = (visit, nodes) => {
+  if (!generatesAny(visit.turns)) return {};
+  const restarts = mayRestart(visit.work);
+  const loading: Need = { facts: [RESTART], isLater: true, ifMissing: 'credentials-not-loaded' };
+  const writing: Need = { facts: [CREDENTIALS], node: nodes[0], ifFailed: 'credentials-failure-ignored' };
+  return {
+    provides: [...(regenerates(visit) ? factsOn(CREDENTIALS, nodes) : []), ...(restarts ? [{ name: RESTART }] : [])],
+    needs: [...(needsRestart(visit) ? [loading] : []), ...(restarts && !regenerates(visit) ? [writing] : [])],
+  };
 };

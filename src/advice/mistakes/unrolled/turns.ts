@@ -32,7 +32,7 @@ export interface Turn {
   readonly drainedAt: number | undefined;
 }
 
-export interface Procedure extends Pair {
+export interface UnrolledPlan extends Pair {
   readonly turns: readonly Turn[];
   /** The turns that name a node, in order. */
   readonly turnsOn: (node: string) => readonly Turn[];
@@ -92,7 +92,7 @@ function turnsOf({ plan, inventory }: Pair): Turn[] {
   return turns;
 }
 
-export function procedureOf({ plan, inventory }: Pair): Procedure {
+export function unroll({ plan, inventory }: Pair): UnrolledPlan {
   const turns = turnsOf({ plan, inventory });
   const byNode = lazy(() => {
     const all = new Map<string, Turn[]>();
@@ -151,14 +151,14 @@ export interface Stretch {
 }
 
 /** The turns from `first` up to the first later one that `ends` them, and that one. By default, that is the work on other nodes. */
-export function stretchFrom({ turns }: Procedure, first: Turn, ends: (turn: Turn, first: Turn) => boolean = takesOthers): Stretch {
+export function stretchFrom({ turns }: UnrolledPlan, first: Turn, ends: (turn: Turn, first: Turn) => boolean = takesOthers): Stretch {
   let end = first.index + 1;
   while (end < turns.length && !ends(turns[end]!, first)) end++;
   return { stretch: turns.slice(first.index, end), next: turns[end] };
 }
 
 /** The turns before `last`, back to the first earlier one that `ends` them. That one is `next`. */
-export function stretchBefore({ turns }: Procedure, last: Turn, ends: (turn: Turn, last: Turn) => boolean = takesOthers): Stretch {
+export function stretchBefore({ turns }: UnrolledPlan, last: Turn, ends: (turn: Turn, last: Turn) => boolean = takesOthers): Stretch {
   let start = last.index;
   while (start > 0 && !ends(turns[start - 1]!, last)) start--;
   return { stretch: turns.slice(start, last.index), next: turns[start - 1] };

@@ -1,4 +1,4 @@
-/** Each cell of the table of stages, without a cluster. The mistakes that defeat a procedure are also reported with one. */
+/** Each way to break a property on the simulated path, without a cluster. The mistakes that defeat a procedure are also reported with one. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { lint as lintAlone, oneLine, run } from '../../input/assumed/helpers.js';
@@ -6,7 +6,7 @@ import { onFiles } from '../../maintenance/shop.js';
 import { DRAIN, lint, loop, PAUSE, READY, REBOOT, SERVERS, UNCORDON, WORKERS } from './cluster.js';
 import { long, longExcept } from '../../long.js';
 
-const test = suite('the table of stages');
+const test = suite('the properties of a plan');
 
 const script = (...lines: string[]) => ({ 'plan.sh': `set -e\n${lines.join('\n')}\n` });
 const onWorkers = (...body: string[]) => ({ 'plan.sh': loop(WORKERS, ...body) });

@@ -1,18 +1,19 @@
-/** The stage "one at a time". A play without `serial`, a large batch, background jobs or a list of steps takes too many nodes at once. */
-import { interruptsMember, isMemberHost } from '../../../../engine/judge/facts/ignored-checks.js';
-import { stopsPods, upgradesKubelet } from '../../../../engine/judge/facts/drain-protection.js';
-import { hasTrait } from '../../../../model/actions.js';
-import { sumOf } from '../../../../model/collections.js';
-import { restoresEtcd } from '../../../../model/effects.js';
-import { findNode, isControlPlane } from '../../../../model/inventory.js';
-import { isBalancerMachine } from '../../../../model/machines.js';
-import { TOO_MANY } from '../../../../model/mistake-rules.js';
-import { type Place, placeOf, samePlace } from '../../../../model/place.js';
-import { actionsOf, type EachStep, type Step } from '../../../../model/plan.js';
-import { inLoop, inOrder, withBatchOfOne } from '../../../catalogue/node-order.js';
-import { errorOf, loopAround, type Stakes, type Suspect, warningOf } from '../../suspect.js';
-import { type Fault, isStoppedForRestore, type Stage, type Visit } from '../stage.js';
-import { disrupts, isServer, type Turn } from '../turns.js';
+/** One at a time: a play without `serial`, a large batch, background jobs or a list of steps takes too many nodes at once. */
+import { interruptsMember, isMemberHost } from '../../../engine/judge/facts/ignored-checks.js';
+import { stopsPods, upgradesKubelet } from '../../../engine/judge/facts/drain-protection.js';
+import { hasTrait } from '../../../model/actions.js';
+import { sumOf } from '../../../model/collections.js';
+import { restoresEtcd } from '../../../model/effects.js';
+import { findNode, isControlPlane } from '../../../model/inventory.js';
+import { isBalancerMachine } from '../../../model/machines.js';
+import { TOO_MANY } from '../../../model/mistake-rules.js';
+import { type Place, placeOf, samePlace } from '../../../model/place.js';
+import { actionsOf, type EachStep, type Step } from '../../../model/plan.js';
+import { inLoop, inOrder, withBatchOfOne } from '../../catalogue/node-order.js';
+import { errorOf, loopAround, type Stakes, type Suspect, warningOf } from '../suspect.js';
+import { type Fault, isStoppedForRestore, type Visit } from '../unrolled/visits.js';
+import { disrupts, isServer, type Turn } from '../unrolled/turns.js';
+import type { Describe } from './found.js';
 import { leavesHeld } from './undo.js';
 
 /** The nodes that are out of service together with those of the work, and the text that makes it so. */
@@ -98,13 +99,10 @@ function tooLarge(batch: Batch, visit: Visit): Fault | undefined {
   return { rule: TOO_MANY, step, place, message, fault, repair, restructure, ...stakesOf(visit, batch, lacksSerial) };
 }
 
-export const ONE_AT_A_TIME: Stage<Batch> = {
+export const describeTooMany: Describe = (visit) => {
+  const { step, nodes, groups } = visit.work;
   // The nodes behind one switch lose the network together, and a platform chooses the size of its own batches.
-  isNeeded: ({ work: { step, nodes, groups } }) =>
-    nodes.length > 0 &&
-    disrupts(step) &&
-    step.action !== 'disconnect' &&
-    !groups.some(({ kind, unwritten }) => kind === 'each' && unwritten),
-  attempts: (visit) => [batchOf(visit) ?? []].flat(),
-  tooWeak: tooLarge,
+  const isMeant = step.action === 'disconnect' || groups.some(({ kind, unwritten }) => kind === 'each' && unwritten);
+  const batch = nodes.length > 0 && disrupts(step) && !isMeant ? batchOf(visit) : undefined;
+  return batch && tooLarge(batch, visit);
 };

@@ -1,14 +1,15 @@
 /** Ansible's k8s_drain only warns when its `wait_timeout` is over, so the work begins while pods are still terminating. */
-import { describeDuration } from '../../../../model/duration.js';
-import type { Workload } from '../../../../model/inventory.js';
-import { GRACE_CUT_SHORT } from '../../../../model/mistake-rules.js';
-import { placeOf } from '../../../../model/place.js';
-import { qualifiedName } from '../../../../model/resource.js';
-import { sufficientDrainTimeout } from '../../../catalogue/proposers/failed-drain.js';
-import { warningOf } from '../../suspect.js';
-import type { Fault, Stage, Visit } from '../stage.js';
-import type { Turn } from '../turns.js';
-import { DEFAULT_GRACE_PERIOD, protectedWork } from './drain-options.js';
+import { hasTrait } from '../../../model/actions.js';
+import { describeDuration } from '../../../model/duration.js';
+import type { Workload } from '../../../model/inventory.js';
+import { GRACE_CUT_SHORT } from '../../../model/mistake-rules.js';
+import { placeOf } from '../../../model/place.js';
+import { qualifiedName } from '../../../model/resource.js';
+import { sufficientDrainTimeout } from '../../catalogue/proposers/failed-drain.js';
+import { warningOf } from '../suspect.js';
+import { type Fault, type PlanRule, stepRule, type Visit } from '../unrolled/visits.js';
+import type { Turn } from '../unrolled/turns.js';
+import { DEFAULT_GRACE_PERIOD } from './drain-options.js';
 
 /** The longest time that a pod may need to terminate, in milliseconds. */
 const terminationOf = ({ shutdownSeconds, terminationGracePeriodSeconds }: Workload): number =>
@@ -37,8 +38,13 @@ function shortWait({ step, nodes }: Turn, { inventory }: Visit): Fault | undefin
   };
 }
 
-export const MODULE_WAIT: Stage<Turn> = {
-  isNeeded: (visit) => visit.work.step.module?.waitTimeout !== undefined && protectedWork(visit).length > 0,
-  attempts: ({ work }) => [work],
-  tooWeak: shortWait,
-};
+/** Whether any work follows on the first of its nodes, before the next drain or uncordon. */
+function protectsWork({ turnsOn, work }: Visit): boolean {
+  const later = turnsOn(work.nodes[0] ?? '').filter(({ index }) => index > work.index);
+  const next = later.find(({ step }) => step.action === 'drain' || !hasTrait(step.action, 'preparatory'));
+  return next !== undefined && next.step.action !== 'drain' && next.step.action !== 'uncordon';
+}
+
+export const MODULE_WAIT: PlanRule = stepRule((visit) =>
+  visit.work.step.module?.waitTimeout !== undefined && protectsWork(visit) ? shortWait(visit.work, visit) : undefined,
+);

@@ -7,8 +7,8 @@ import { NO_WAIT, WRONG_WAIT } from '../../../model/mistake-rules.js';
 import { placeOf } from '../../../model/place.js';
 import { PAUSE } from '../../catalogue/fresh-checks.js';
 import type { Suspect } from '../suspect.js';
-import { isOnOtherNodes, type Procedure, type Turn, type Wait, waitsIn } from './turns.js';
-import { unreadStep, unreadWait } from './unread-lines.js';
+import { isOnOtherNodes, type UnrolledPlan, type Turn, type Wait, waitsIn } from '../unrolled/turns.js';
+import { unreadStep, unreadWait } from '../unrolled/unread-lines.js';
 
 export type WaitFault = Pick<Suspect, 'rule' | 'place' | 'message' | 'fault' | 'unread' | 'needsLikelyHarm' | 'waitFault'>;
 
@@ -30,7 +30,7 @@ export function whyEarly({ gate, step }: Wait): string | undefined {
 }
 
 /** `subject` is what should be waited for. A pause in its place is pointed at. */
-export function missingWait(procedure: Procedure, stretch: readonly Turn[], subject: string): WaitFault {
+export function missingWait(procedure: UnrolledPlan, stretch: readonly Turn[], subject: string): WaitFault {
   const waits = waitsIn(stretch);
   const pause = waits.findLast((wait) => wait.pause && !isOnOtherNodes(wait, stretch[0]!));
   const unread = unreadWait(procedure, stretch) ?? unreadStep(procedure, stretch);
@@ -44,7 +44,7 @@ export function missingWait(procedure: Procedure, stretch: readonly Turn[], subj
 }
 
 /** Only an unread line ahead of it can make it right. */
-export function wrongWait(procedure: Procedure, stretch: readonly Turn[], wait: Wait, message: string, fault: string): WaitFault {
+export function wrongWait(procedure: UnrolledPlan, stretch: readonly Turn[], wait: Wait, message: string, fault: string): WaitFault {
   const { place } = wait;
   const own = stretch.findIndex(({ waits }) => waits.includes(wait));
   const waits = stretch[own]!.waits.slice(0, stretch[own]!.waits.indexOf(wait));

@@ -1,12 +1,12 @@
 /** The work on workers also selects control-plane nodes, which other steps maintain. */
-import { nodeNames } from '../../../../kubernetes/procedure/site.js';
-import { WRONG_ORDER } from '../../../../model/mistake-rules.js';
-import type { Step } from '../../../../model/plan.js';
-import { mapSequences } from '../../../catalogue/fresh-checks.js';
-import { mapSteps } from '../../../catalogue/recovery.js';
-import { loopAround, placeOfHosts, warningOf } from '../../suspect.js';
-import type { Fault, Stage, Visit } from '../stage.js';
-import { disrupts, hasServer, isServer, type Turn } from '../turns.js';
+import { nodeNames } from '../../../kubernetes/procedure/site.js';
+import { WRONG_ORDER } from '../../../model/mistake-rules.js';
+import type { Step } from '../../../model/plan.js';
+import { mapSequences } from '../../catalogue/fresh-checks.js';
+import { mapSteps } from '../../catalogue/recovery.js';
+import { loopAround, placeOfHosts, warningOf } from '../suspect.js';
+import { type Fault, type PlanRule, stepRule, type Visit } from '../unrolled/visits.js';
+import { disrupts, hasServer, isServer, type Turn } from '../unrolled/turns.js';
 
 const loopOf = ({ plan }: Visit, turn: Turn): object | undefined =>
   loopAround(plan, turn) ?? turn.groups.find(({ kind }) => kind === 'each');
@@ -51,13 +51,11 @@ function selectedAgain(visit: Visit): Fault {
   };
 }
 
-export const OWN_ROLE: Stage<Turn> = {
-  isNeeded: (visit) =>
-    disrupts(visit.work.step) &&
-    hasServer(visit, visit.work) &&
-    loopOf(visit, visit.work) !== undefined &&
-    ownMaintenance(visit).length > 0 &&
-    hasWorkers(visit, turnsInLoop(visit, visit.work)),
-  attempts: ({ work }) => [work],
-  tooWeak: (_, visit) => selectedAgain(visit),
-};
+const selectsServersAgain = (visit: Visit): boolean =>
+  disrupts(visit.work.step) &&
+  hasServer(visit, visit.work) &&
+  loopOf(visit, visit.work) !== undefined &&
+  ownMaintenance(visit).length > 0 &&
+  hasWorkers(visit, turnsInLoop(visit, visit.work));
+
+export const OWN_ROLE: PlanRule = stepRule((visit) => (selectsServersAgain(visit) ? selectedAgain(visit) : undefined));

@@ -4,12 +4,12 @@ import { runsUnknownProgram } from '../../../model/effects.js';
 import { isEarlyPoll, pollsApi } from '../../../model/gate-command.js';
 import type { Hint, OmittedLine } from '../../../model/outline.js';
 import { type Place, placeOf, samePlace } from '../../../model/place.js';
-import { type Procedure, sharesNode, type Turn } from './turns.js';
+import { type UnrolledPlan, sharesNode, type Turn } from './turns.js';
 
 const placeOfCommand = (turn: Turn | undefined): Place | undefined => turn && placeOf(turn.step, 'command');
 
 /** The omitted lines that directly follow one of the turns. Undefined among them stands for the start of the plan. */
-function linesAfter(procedure: Procedure, turns: readonly (Turn | undefined)[], accepts: (line: OmittedLine) => boolean): OmittedLine[] {
+function linesAfter(procedure: UnrolledPlan, turns: readonly (Turn | undefined)[], accepts: (line: OmittedLine) => boolean): OmittedLine[] {
   const isLastRun = (turn: Turn): boolean => sharesNode(turn, procedure.turns.findLast(({ step }) => samePlace(step.at, turn.step.at))!);
   const follows = ({ after, isAfterLoop }: OmittedLine, turn: Turn | undefined): boolean =>
     after && turn ? samePlace(after, turn.step.at) && (!isAfterLoop || isLastRun(turn)) : !after && !turn;
@@ -18,14 +18,14 @@ function linesAfter(procedure: Procedure, turns: readonly (Turn | undefined)[], 
 
 /** The first such line of these kinds. */
 export const omittedAfter = (
-  procedure: Procedure,
+  procedure: UnrolledPlan,
   turns: readonly (Turn | undefined)[],
   ...kinds: OmittedLine['kind'][]
 ): Place | undefined => linesAfter(procedure, turns, ({ kind }) => kinds.includes(kind))[0]?.place;
 
 /** The first such line of one kind whose words, if they are known, fit a step. */
 export const hintedAfter = (
-  procedure: Procedure,
+  procedure: UnrolledPlan,
   turns: readonly (Turn | undefined)[],
   kind: OmittedLine['kind'],
   hint: Hint,
@@ -33,7 +33,7 @@ export const hintedAfter = (
 
 /** A line after the first of the turns that may do anything. */
 export const unreadStep = (
-  procedure: Procedure,
+  procedure: UnrolledPlan,
   turns: readonly (Turn | undefined)[],
   accepts = (_: Turn): boolean => true,
 ): Place | undefined =>
@@ -41,7 +41,7 @@ export const unreadStep = (
   placeOfCommand(turns.slice(1).find((turn) => turn && runsUnknownProgram(turn.step) && accepts(turn)));
 
 /** A line after the first of the turns that waits for something unknown. */
-export function unreadWait(procedure: Procedure, turns: readonly Turn[]): Place | undefined {
+export function unreadWait(procedure: UnrolledPlan, turns: readonly Turn[]): Place | undefined {
   const polls = turns.flatMap(({ waits }) => waits);
   const unknown = polls.find(
     ({ gate }) =>

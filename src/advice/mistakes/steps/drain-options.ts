@@ -1,16 +1,12 @@
-/** The ways in which a drain is too weak: kubectl refuses it, it takes protection from the pods, or its failure is ignored. */
-import { hasNothingToFailOn } from '../../../../engine/judge/facts/drain-protection.js';
-import { hasTrait } from '../../../../model/actions.js';
-import { milliseconds } from '../../../../model/duration.js';
-import { DRAIN_FLAGS } from '../../../../model/drain-flags.js';
-import { DRAIN_REFUSED, DRAIN_TIMEOUT, FAILURE_IGNORED, GRACE_CUT_SHORT, IGNORES_BUDGETS } from '../../../../model/mistake-rules.js';
-import { placeOf } from '../../../../model/place.js';
-import type { ActionStep } from '../../../../model/plan.js';
-import { omit } from '../../../../model/values.js';
-import { errorOf, warningOf } from '../../suspect.js';
-import type { Fault, Stage, Visit } from '../stage.js';
-import { stopsWholeCluster } from './drain.js';
-import type { Turn } from '../turns.js';
+/** The ways in which a drain is too weak: kubectl refuses it, or it takes protection from the pods. */
+import { milliseconds } from '../../../model/duration.js';
+import { DRAIN_FLAGS } from '../../../model/drain-flags.js';
+import { DRAIN_REFUSED, DRAIN_TIMEOUT, GRACE_CUT_SHORT, IGNORES_BUDGETS } from '../../../model/mistake-rules.js';
+import { placeOf } from '../../../model/place.js';
+import type { ActionStep } from '../../../model/plan.js';
+import { omit } from '../../../model/values.js';
+import { errorOf, warningOf } from '../suspect.js';
+import { type Fault, type PlanRule, stepRule } from '../unrolled/visits.js';
 
 type Flags = NonNullable<ActionStep['flags']>;
 
@@ -84,39 +80,7 @@ function faultOf({ isIn, field, corrected, ...fault }: Weakness, step: ActionSte
 
 export const faultsOfDrain = (step: ActionStep): Fault[] => WEAKNESSES.flatMap((weakness) => faultOf(weakness, step) ?? []);
 
-/** A drain can have all of them, so each is a row. */
-export const DRAIN_OPTIONS: readonly Stage<Turn>[] = WEAKNESSES.map((weakness) => ({
-  isNeeded: ({ work: { step } }) => step.action === 'drain' && !step.unwritten,
-  attempts: ({ work }) => [work],
-  tooWeak: ({ step }) => faultOf(weakness, step),
-}));
-
-/** The work on the first of its nodes, up to the next drain or uncordon. */
-export function protectedWork({ turnsOn, work }: Visit): Turn[] {
-  const later = turnsOn(work.nodes[0] ?? '').filter(({ index }) => index > work.index);
-  const end = later.findIndex(({ step }) => step.action === 'drain' || step.action === 'uncordon');
-  return later.slice(0, end < 0 ? undefined : end).filter(({ step }) => !hasTrait(step.action, 'preparatory'));
-}
-
-function ignoredFailure(visit: Visit): Fault {
-  const { step, nodes } = visit.work;
-  const cannotFail = hasNothingToFailOn({ step, nodes, nodeCount: nodes.length }, visit.inventory);
-  const isPointless = protectedWork(visit).some((turn) => stopsWholeCluster(visit, turn));
-  return {
-    rule: FAILURE_IGNORED,
-    place: placeOf(step, 'action'),
-    message: 'the work on the node begins even if this drain fails',
-    fault: 'ignores a failed drain',
-    repair: 'stop if the drain fails',
-    edits: [[step.id, (own) => [{ ...own, onFailure: 'stop' }]]],
-    ...(isPointless
-      ? { reach: 'some' }
-      : warningOf(cannotFail ? 'typical' : 'any', 'no PodDisruptionBudget can hold the maintenance back')),
-  };
-}
-
-export const DRAIN_FAILURE: Stage<Turn> = {
-  isNeeded: (visit) => visit.work.step.action === 'drain' && !visit.work.step.unwritten && protectedWork(visit).length > 0,
-  attempts: ({ work }) => [work],
-  tooWeak: ({ step }, visit) => (step.onFailure === 'continue' && !step.repeats ? ignoredFailure(visit) : undefined),
-};
+/** A drain can have all of them. */
+export const DRAIN_OPTIONS: readonly PlanRule[] = WEAKNESSES.map((weakness) =>
+  stepRule(({ work: { step } }) => (step.action === 'drain' && !step.unwritten ? faultOf(weakness, step) : undefined)),
+);

@@ -1,11 +1,13 @@
-/** The stage "see it healthy", for the pods of a StatefulSet that a plan restarts one by one. */
-import { hasTrait } from '../../../../model/actions.js';
-import type { ActionStep } from '../../../../model/plan.js';
-import { withGates } from '../../../catalogue/recovery.js';
-import { warningOf } from '../../suspect.js';
-import type { Fault, Stage, Visit } from '../stage.js';
-import { type Stretch, stretchFrom, type Wait, waitsIn } from '../turns.js';
-import { missingWait } from '../waits.js';
+/** Checked before the next, for the pods of a StatefulSet that a plan restarts one by one. */
+import { hasTrait } from '../../../model/actions.js';
+import type { ActionStep } from '../../../model/plan.js';
+import { withGates } from '../../catalogue/recovery.js';
+import { warningOf } from '../suspect.js';
+import type { Relations } from '../unrolled/procedure.js';
+import type { Describe } from './found.js';
+import type { Fault, Visit } from '../unrolled/visits.js';
+import { type Stretch, stretchFrom } from '../unrolled/turns.js';
+import { missingWait } from './waits.js';
 
 /** The pods of a StatefulSet are named by its name and their ordinal (https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/). */
 function setOf({ action, pods = [] }: ActionStep): string | undefined {
@@ -31,8 +33,9 @@ function missing(visit: Visit): Fault {
   };
 }
 
-export const STORE_HEALTH: Stage<Wait> = {
-  isNeeded: (visit) => isStore(visit) && untilNextMember(visit).next !== undefined,
-  attempts: (visit) => waitsIn(untilNextMember(visit).stretch).filter(({ gate }) => gate !== undefined),
-  missing,
+export const storeRelations: Relations = (visit) => {
+  const { step } = visit.work;
+  return isStore(visit) ? { member: { set: setOf(step)!, members: step.pods!, change: 'restart' } } : {};
 };
+
+export const describeUncheckedStore: Describe = (visit) => (isStore(visit) ? missing(visit) : undefined);

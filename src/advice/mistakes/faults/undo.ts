@@ -1,36 +1,24 @@
-/** The stage "undo". A cordon, a disabled member or a stopped service is undone too early, too late, or never. */
-import { upgradesKubelet } from '../../../../engine/judge/facts/drain-protection.js';
-import { notReadyDelay } from '../../../../engine/simulate/nodes/eviction-policy.js';
-import { isRuntime, isSameService } from '../../../../kubernetes/platforms/components.js';
-import { hasTrait } from '../../../../model/actions.js';
-import { namesInventedObject } from '../../../../model/assumed-cluster.js';
-import { callsOf } from '../../../../model/effects.js';
-import { findNode } from '../../../../model/inventory.js';
-import { firstOf } from '../../../../model/list.js';
-import { NOT_UNDONE, UNCORDONED_EARLY } from '../../../../model/mistake-rules.js';
-import { placeOf } from '../../../../model/place.js';
-import { type ActionStep, isExcerpt, type Step } from '../../../../model/plan.js';
-import { definedFields, pick } from '../../../../model/values.js';
-import { insertedStep } from '../../../catalogue/mitigation.js';
-import { awaitingReboot } from '../../../catalogue/recovery.js';
-import { type StepEdit, warningOf } from '../../suspect.js';
-import { isStoppedForRestore, type Fault, type Stage, type Visit } from '../stage.js';
-import {
-  areConcurrent,
-  disrupts,
-  isOnOtherNodes,
-  onlyWaits,
-  sharesNode,
-  type Stretch,
-  stretchBefore,
-  stretchFrom,
-  type Turn,
-  waitsIn,
-} from '../turns.js';
-import { unreadStep } from '../unread-lines.js';
-import { pauseOf } from '../waits.js';
+/** Put back: a cordon, a disabled member or a stopped service is undone too late, or never. */
+import { isSameService } from '../../../kubernetes/platforms/components.js';
+import { hasTrait } from '../../../model/actions.js';
+import { namesInventedObject } from '../../../model/assumed-cluster.js';
+import { callsOf } from '../../../model/effects.js';
+import { findNode } from '../../../model/inventory.js';
+import { firstOf } from '../../../model/list.js';
+import { NOT_UNDONE } from '../../../model/mistake-rules.js';
+import { placeOf } from '../../../model/place.js';
+import { type ActionStep, isExcerpt } from '../../../model/plan.js';
+import { omit, pick } from '../../../model/values.js';
+import { insertedStep } from '../../catalogue/mitigation.js';
+import { type StepEdit, warningOf } from '../suspect.js';
+import { isStoppedForRestore, type Fault, type Visit } from '../unrolled/visits.js';
+import { areConcurrent, disrupts, isOnOtherNodes, onlyWaits, sharesNode, type Stretch, stretchFrom, type Turn } from '../unrolled/turns.js';
+import { uniqueBy } from '../../../model/collections.js';
+import { memoize } from '../../../model/memoize.js';
+import type { Relations } from '../unrolled/procedure.js';
 import { stopsKubelet } from './drain.js';
-import { returnsAtOnce, seesReturn } from './reboot.js';
+import { type Describe, factsOn } from './found.js';
+import { unreadStep } from '../unrolled/unread-lines.js';
 
 /** Something that a step takes out of service for the work on a host. */
 interface Hold {
@@ -82,7 +70,6 @@ export const leavesHeld = (steps: readonly ActionStep[]): boolean =>
 const holdOf = ({ step }: Turn): Hold | undefined => HOLDS.find(({ begins }) => begins(step));
 
 const isWork = ({ step }: Turn): boolean => !hasTrait(step.action, 'preparatory') && !hasTrait(step.action, 'targetsPoolMember');
-const retires = ({ step }: Turn): boolean => hasTrait(step.action, 'discardsHost') || step.action === 'shutdown' || stopsKubelet(step);
 
 /** Up to the work on other nodes, or to the same hold on them. */
 const turnOfHost = (visit: Visit): Stretch =>
@@ -108,16 +95,10 @@ function heldWork(visit: Visit): Turn[] {
   return laterOnHost(visit).filter((turn) => turn.index < end && isWork(turn));
 }
 
-function needsUndo(visit: Visit): boolean {
-  const { step, nodes } = visit.work;
-  if (!holdOf(visit.work) || nodes.length === 0 || step.unwritten || visit.plan.endsEarly) return false;
-  const { stretch, next } = turnOfHost(visit);
-  const work = heldWork(visit);
-  const isOnlyPrepared = work.length === 0 && step.action !== 'restart';
-  if (isOnlyPrepared || work.some((later) => !stretch.includes(later)) || (work.length > 0 && retires(work.at(-1)!))) return false;
-  if ((!next && isExcerpt(visit.plan)) || isStoppedForRestore(visit)) return false;
-  // A drain stands for the cordon before it.
-  return step.action !== 'cordon' || !stretch.some((later) => later.step.action === 'drain');
+/** Whether the plan comes back to the held host after work on others. */
+function isInPhases(visit: Visit): boolean {
+  const { next } = turnOfHost(visit);
+  return next !== undefined && heldWork(visit).some(({ index }) => index > next.index);
 }
 
 function undoingEdit(visit: Visit): StepEdit {
@@ -151,7 +132,8 @@ function notUndone(visit: Visit, isLate: boolean): Fault {
   const { step } = visit.work;
   const hold = holdOf(visit.work)!;
   const work = heldWork(visit);
-  const { stretch, next } = turnOfHost(visit);
+  const { next } = turnOfHost(visit);
+  const last = work.findLast(({ step: own }) => disrupts(own)) ?? visit.work;
   const fault = `leaves ${hold.state(step)}${isLate ? ' while the next host is maintained' : ''}`;
   const consequence = next ? 'the cluster loses one more host with each step' : 'the host stays out of service';
   const outlastsBoot = step.survivesBoot === true || step.toggles !== undefined;
@@ -162,11 +144,13 @@ function notUndone(visit: Visit, isLate: boolean): Fault {
     message: `this step ${fault}${isLate ? '' : ', and no later step undoes that'}`,
     fault,
     repair: `${hold.repair(step)} after the work`,
-    unread: unreadStep(visit, stretch.slice(stretch.indexOf(work.findLast(({ step: own }) => disrupts(own)) ?? visit.work))),
+    unread: unreadStep(visit, visit.turns.slice(last.index, isInPhases(visit) ? undefined : next?.index)),
     edits: [undoingEdit(visit)],
     ...warningOf(reach, consequence),
   };
 }
+
+const isUncordon = ({ step }: Turn): boolean => step.action === 'uncordon' && !step.unwritten;
 
 /** The uncordon of a node that was never cordoned, if the held node gets none before the next drain. */
 function strayUncordon(visit: Visit): Turn | undefined {
@@ -195,84 +179,46 @@ function ofOtherNode({ step, nodes }: Turn, visit: Visit): Fault {
   };
 }
 
-export const UNDO: Stage<Turn> = {
-  isNeeded: needsUndo,
-  attempts: (visit) => [strayUncordon(visit) ?? undoOf(visit) ?? []].flat(),
-  isInPlace: (undo, visit) => turnOfHost(visit).stretch.includes(undo),
-  missing: (visit) => notUndone(visit, false),
-  misplaced: (_, visit) => notUndone(visit, true),
-  onOtherNodes: ofOtherNode,
+const BOOT = 'boot';
+const enabling = ({ loadBalancer }: ActionStep): string => `enable a member of ${loadBalancer}`;
+const starting = (component: string | undefined): string => `start ${component}`;
+
+function releaseBy(step: ActionStep): string | undefined {
+  const { action, operation, component } = step;
+  if (action === 'lb-member') return (operation ?? 'enable') === 'enable' ? enabling(step) : undefined;
+  if (hasTrait(action, 'bootsHost')) return BOOT;
+  return component !== undefined && operation !== 'stop' ? starting(component) : undefined;
+}
+
+const releasesIn = memoize((turns: readonly Turn[]) => uniqueBy(turns, ({ step }) => releaseBy(step)));
+
+/** The checker follows a cordon as a part of the state of its node. */
+export const holdRelations: Relations = ({ turns, work }, nodes) => {
+  const { step } = work;
+  const release = releaseBy(step);
+  const hold = hasTrait(step.action, 'cordons') ? undefined : holdOf(work);
+  if (!hold) return release === undefined ? {} : { provides: factsOn(release, nodes) };
+  const endedBy = releasesIn(turns).flatMap((later) => (hold.ends(later.step, step) && releaseBy(later.step)) || []);
+  return { hold: { kind: step.action === 'restart' ? 'service' : 'member', endedBy } };
 };
 
-const isUncordon = ({ step }: Turn): boolean => step.action === 'uncordon' && !step.unwritten;
-
-const loopOf = ({ groups }: Turn): Step | undefined => groups.findLast(({ kind }) => kind === 'each');
-
-/** The uncordon that ends the last drain of the node, if it stands in the same turn of that node as the work. */
-function uncordonOf(visit: Visit): Turn[] {
-  const { work } = visit;
-  const own = [...stretchBefore(visit, work).stretch, ...stretchFrom(visit, work).stretch].filter((turn) => sharesNode(turn, work));
-  const drain = own.findLast(({ step, index }) => step.action === 'drain' && index < work.index);
-  const uncordon = drain && own.find((turn) => turn.index > drain.index && isUncordon(turn));
-  return uncordon && loopOf(uncordon) === loopOf(work) ? [uncordon] : [];
+/** A host whose kubelet is stopped last may be meant to leave the cluster. */
+function needsUndo(visit: Visit): boolean {
+  const { plan, work } = visit;
+  if (work.nodes.length === 0 || work.step.unwritten || plan.endsEarly || isStoppedForRestore(visit)) return false;
+  if (isExcerpt(plan) && !turnOfHost(visit).next) return false;
+  const last = heldWork(visit).at(-1);
+  return last ? !stopsKubelet(last.step) : work.step.action === 'restart';
 }
 
-/** A node that is NotReady gets no pods. If nothing waits at all, that is the mistake. */
-function followsReturn(uncordon: Turn, visit: Visit): boolean {
-  if (uncordon.index < visit.work.index) return false;
-  if (!returnsAtOnce(visit.work)) return true;
-  const waits = waitsIn(stretchFrom(visit, visit.work).stretch);
-  const earlier = waitsIn(visit.turns.slice(visit.work.index, uncordon.index));
-  const isNoticed = pauseOf(earlier) >= notReadyDelay(visit.inventory) || earlier.some(({ gate }) => gate !== undefined);
-  return isNoticed || !waits.some((wait) => seesReturn(wait, visit));
-}
-
-/** The waits that are written after a step stay where they are. */
-function splitFromWaits({ gates, wait, deadlines, ...step }: ActionStep): { readonly bare: ActionStep; readonly waits: ActionStep[] } {
-  const fields = definedFields({ gates, wait, deadlines, nodes: step.nodes });
-  const waits =
-    gates.length > 0 || wait ? [insertedStep(step as ActionStep, { id: `wait-after-${step.id}`, action: 'gate', ...fields })] : [];
-  return { bare: { ...step, gates: [] }, waits };
-}
-
-function tooEarly(uncordon: Turn, visit: Visit): Fault {
-  const { step, index } = uncordon;
-  const { stretch } = stretchFrom(visit, visit.work, (later) => !onlyWaits(later) && later !== uncordon);
-  const last = stretch.at(-1)!.step;
-  const { bare, waits } = splitFromWaits(step);
-  const awaited = (own: ActionStep): ActionStep => (waitsIn(stretch).length > 0 ? own : awaitingReboot(own));
-  const edits: StepEdit[] =
-    last === step
-      ? [[step.id, () => [...waits, bare]]]
-      : [
-          [step.id, () => waits],
-          [last.id, (own) => [awaited(own), bare]],
-        ];
-  const fault = `uncordons the node before ${index < visit.work.index ? 'its maintenance' : 'it is back'}`;
-  return {
-    rule: UNCORDONED_EARLY,
-    step,
-    place: placeOf(step, 'action'),
-    message: `this step comes too early: it ${fault}`,
-    fault,
-    repair: 'uncordon the node when it is back',
-    edits,
-    ...(awaited(last) === last && { option: { move: 'after', other: placeOf(last) } }),
-    ...warningOf('any', 'pods can be scheduled on the node while it is maintained'),
-  };
-}
-
-/** A restart of a node's services counts only if nothing else has happened to the drained node. Of several pieces of work, the last one does. */
-function needsCordon(visit: Visit): boolean {
-  const takesPods = ({ step }: Turn): boolean => hasTrait(step.action, 'hostReturns') || upgradesKubelet(step);
-  const { work } = visit;
-  if (!takesPods(work)) {
-    const isRestart =
-      hasTrait(work.step.action, 'restartsProcess') && (work.step.component === 'kubelet' || isRuntime(work.step.component ?? ''));
-    return isRestart && !stretchBefore(visit, work).stretch.some(({ step }) => disrupts(step) && step.action !== 'drain');
-  }
-  const { stretch } = stretchFrom(visit, work, (later) => later.step.action === 'drain' || isOnOtherNodes(later, work));
-  return stretch.findLast(takesPods) === work;
-}
-
-export const STAY_CORDONED: Stage<Turn> = { isNeeded: needsCordon, attempts: uncordonOf, isInPlace: followsReturn, misplaced: tooEarly };
+export const describeNotUndone: Describe = (visit, { outcome: { fault } }) => {
+  if (!needsUndo(visit)) return undefined;
+  const stray = strayUncordon(visit);
+  if (stray) return ofOtherNode(stray, visit);
+  const isLate = fault === 'left-cordoned' || fault === 'released-late';
+  if (fault === 'other-uncordoned') return undefined;
+  if (!isInPhases(visit)) return notUndone(visit, isLate);
+  // Hosts that are shut down together are put back by another procedure. No single place for the undo suits the others.
+  const isShutDown = heldWork(visit).some(({ step }) => step.action === 'shutdown');
+  return isLate || isShutDown ? undefined : omit(notUndone(visit, false), ['edits']);
+};

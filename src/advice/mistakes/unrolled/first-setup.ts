@@ -3,7 +3,7 @@ import { hasTrait } from '../../../model/actions.js';
 import { callsOf } from '../../../model/effects.js';
 import { memoize } from '../../../model/memoize.js';
 import { samePlace } from '../../../model/place.js';
-import type { Procedure, Turn } from './turns.js';
+import type { UnrolledPlan, Turn } from './turns.js';
 
 const founds = ({ step }: Turn): boolean => callsOf(step).some(({ foundsCluster }) => foundsCluster);
 
@@ -19,7 +19,7 @@ const foundingOf = memoize((turns: readonly Turn[]): Turn[] => {
 });
 
 /** Whether the line of the work also prepares the host on which a later step creates a cluster. Other hosts may be nodes of another one. */
-export function isFirstSetup({ inventory, turns, turnsOn }: Procedure, work: Turn): boolean {
+export function isFirstSetup({ inventory, turns, turnsOn }: UnrolledPlan, work: Turn): boolean {
   const [founding] = inventory.assumed ? foundingOf(turns) : [];
   if (!founding || work.index >= founding.index) return false;
   return founding.nodes.some((node) => turnsOn(node).some(({ step }) => samePlace(step.at, work.step.at)));

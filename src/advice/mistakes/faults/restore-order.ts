@@ -17,9 +17,13 @@ import { registered } from '../../../model/registry.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { errorOf } from '../suspect.js';
 import { removesMember } from './leave-etcd.js';
-import type { Fault, Stage, Visit } from './stage.js';
-import type { Turn } from './turns.js';
-import { hintedAfter } from './unread-lines.js';
+import { memoize } from '../../../model/memoize.js';
+import type { Fact, Need, OrderFault } from '../../../model/procedure.js';
+import type { Relations } from '../unrolled/procedure.js';
+import type { Describe, Found } from './found.js';
+import type { Visit } from '../unrolled/visits.js';
+import type { Turn } from '../unrolled/turns.js';
+import { hintedAfter } from '../unrolled/unread-lines.js';
 
 const UNNAMED = '';
 
@@ -28,10 +32,11 @@ function hostsOf({ step, nodes }: Turn): readonly string[] {
 }
 
 /** The placeholders of a document for people do not show whether they stand for the same host. */
-function mayRunOn(turn: Turn, host: string, { plan }: Visit): boolean {
-  const isOpen = (name: string): boolean => name === UNNAMED || hasUnknown(name) || (plan.isProse === true && namesInventedObject(name));
-  return isOpen(host) || hostsOf(turn).some((own) => own === host || isOpen(own));
-}
+const isOpen = (name: string, { plan }: Visit): boolean =>
+  name === UNNAMED || hasUnknown(name) || (plan.isProse === true && namesInventedObject(name));
+
+const mayRunOn = (turn: Turn, host: string, visit: Visit): boolean =>
+  isOpen(host, visit) || hostsOf(turn).some((own) => own === host || isOpen(own, visit));
 
 /** The container of the member is stopped, or its manifest is replaced. The kubelet does the rest, if it runs. */
 const endsContainer = ({ action, component, operation, async }: ActionStep): boolean =>
@@ -44,13 +49,6 @@ function isKubeletStopped(visit: Visit): boolean {
   const { turns, work } = visit;
   const isOfKubelet = (turn: Turn): boolean => turn.step.component === 'kubelet' && mayRunOn(turn, hostsOf(work)[0]!, visit);
   return turns.slice(0, work.index).findLast(isOfKubelet)?.step.operation === 'stop';
-}
-
-/** The turns on a host since its member last started, with the work. */
-function sinceStart(visit: Visit, host: string): Turn[] {
-  const before = visit.turns.slice(0, visit.work.index + 1);
-  const start = before.findLastIndex((turn) => startsMember(turn) && hostsOf(turn).includes(host));
-  return before.slice(start + 1).filter((turn) => mayRunOn(turn, host, visit));
 }
 
 const leavesCluster = (step: ActionStep): boolean => step.action === 'remove' || removesMember(step);
@@ -98,6 +96,7 @@ function isNewHost(visit: Visit, host: string): boolean {
 
 /** A step that must precede the work on each of its hosts. */
 interface Precaution {
+  readonly fault: OrderFault;
   readonly isTaken: (step: ActionStep, visit: Visit) => boolean;
   readonly mayBeTaken: (call: Call) => boolean;
   readonly hint: Hint;
@@ -110,13 +109,10 @@ function mayHide(step: ActionStep, { mayBeTaken }: Precaution, { plan }: Visit):
   return step.action === 'run' && callsOf(step).some(mayBeTaken);
 }
 
-/** Undefined if each host has the precaution, as a step or in words. `unread` is a line that may be it. */
-function lackOf(precaution: Precaution, visit: Visit): { readonly unread: Place | undefined } | undefined {
+/** Undefined if the precaution is there in words. `unread` is a line that may be it. */
+function lackOf(precaution: Precaution, visit: Visit, { outcome }: Found): { readonly unread: Place | undefined } | undefined {
   const { turns, work } = visit;
-  const lacks = (host: string): boolean =>
-    !sinceStart(visit, host).some(({ step }) => precaution.isTaken(step, visit)) && !isNewHost(visit, host);
-  const host = hostsOf(work).find(lacks);
-  if (host === undefined) return undefined;
+  const host = outcome.node ?? UNNAMED;
   const start = turns.slice(0, work.index).findLast(startsMember);
   const between = turns.slice(start ? start.index + 1 : 0, work.index);
   if (hintedAfter(visit, [start, ...between], 'words', precaution.hint)) return undefined;
@@ -124,10 +120,10 @@ function lackOf(precaution: Precaution, visit: Visit): { readonly unread: Place 
   return { unread: unknown ? placeOf(unknown.step, 'command') : hintedAfter(visit, [start, ...between], 'unread', precaution.hint) };
 }
 
-const STOP: Precaution = { isTaken: stopsMember, mayBeTaken: mayStopMember, hint: 'stop' };
+const STOP: Precaution = { fault: 'member-still-runs', isTaken: stopsMember, mayBeTaken: mayStopMember, hint: 'stop' };
 
-function whileRunning(visit: Visit): Fault | undefined {
-  const lack = lackOf(STOP, visit);
+export const describeRunningMember: Describe = (visit, found) => {
+  const lack = discardsData(visit.work.step, visit) ? lackOf(STOP, visit, found) : undefined;
   if (!lack) return undefined;
   const reason = isKubeletStopped(visit) ? ': stopping the kubelet does not stop static Pods' : '';
   const fault = 'removes the data of an etcd member that still runs';
@@ -143,26 +139,21 @@ function whileRunning(visit: Visit): Fault | undefined {
     isSimulated: false,
     ...errorOf('any', 'the member goes on with its old data, and may crash'),
   };
-}
-
-const MEMBER_STOPPED: Stage<Turn> = {
-  isNeeded: (visit) => discardsData(visit.work.step, visit) && visit.turns.some(({ step }) => restoresEtcd(step)),
-  attempts: () => [],
-  missing: whileRunning,
 };
 
 const EMPTYING: Precaution = {
+  fault: 'data-still-there',
   isTaken: (step, visit) =>
     discardsData(step, visit) || step.action === 'remove' || callsOf(step).some(({ effect }) => effect.kind === 'reset-node'),
   mayBeTaken: mayDiscardData,
   hint: 'delete',
 };
 
-function intoOldData(visit: Visit): Fault | undefined {
-  const lack = lackOf(EMPTYING, visit);
+export const describeOldData: Describe = (visit, found, all) => {
+  const lack = lackOf(EMPTYING, visit, found);
   if (!lack) return undefined;
   const fault = 'restores etcd into a data directory that is not empty';
-  const isRunning = !lack.unread && lackOf(STOP, visit) !== undefined;
+  const isRunning = !lack.unread && all.some((one) => one.outcome.fault === STOP.fault && lackOf(STOP, visit, one));
   return {
     rule: WRONG_ORDER,
     place: placeOf(visit.work.step, 'command'),
@@ -173,16 +164,32 @@ function intoOldData(visit: Visit): Fault | undefined {
     isSimulated: false,
     ...errorOf('any', 'the command fails, and etcd keeps its old data'),
   };
-}
-
-/** `snapshot restore` refuses a data directory that has content (etcd-io/etcd `etcdutl/snapshot/v3_snapshot.go`, Restore). */
-const DATA_MOVED: Stage<Turn> = {
-  isNeeded: ({ inventory, work }) =>
-    callsOf(work.step).some(
-      ({ memberChange }) => memberChange?.kind === 'restore' && memberChange.dataFolder?.replace(/\/$/, '') === etcdDataFolder(inventory),
-    ),
-  attempts: () => [],
-  missing: intoOldData,
 };
 
-export const RESTORE_ORDER: readonly Stage<Turn>[] = [MEMBER_STOPPED, DATA_MOVED];
+/** `snapshot restore` refuses a data directory that has content (etcd-io/etcd `etcdutl/snapshot/v3_snapshot.go`, Restore). */
+const restoresInPlace = ({ inventory, work }: Visit): boolean =>
+  callsOf(work.step).some(
+    ({ memberChange }) => memberChange?.kind === 'restore' && memberChange.dataFolder?.replace(/\/$/, '') === etcdDataFolder(inventory),
+  );
+
+const hasRestore = memoize((turns: readonly Turn[]): boolean => turns.some(({ step }) => restoresEtcd(step)));
+
+function neededBy(visit: Visit): Precaution[] {
+  if (restoresInPlace(visit)) return [STOP, EMPTYING];
+  return discardsData(visit.work.step, visit) ? [STOP] : [];
+}
+
+/** A precaution lasts until the member of its host starts again. Each is named by the fault that it prevents. */
+export const restoreRelations: Relations = (visit) => {
+  const { turns, work } = visit;
+  if (!hasRestore(turns)) return {};
+  const nodeOf = (host: string): string | undefined => (isOpen(host, visit) ? undefined : host);
+  const factsOf = ({ fault }: Precaution): Fact[] => hostsOf(work).map((host) => ({ name: fault, node: nodeOf(host) }));
+  if (startsMember(work)) return { revokes: [STOP, EMPTYING].flatMap(factsOf) };
+  const needsOf = ({ fault }: Precaution): Need[] =>
+    hostsOf(work)
+      .filter((host) => !isNewHost(visit, host))
+      .map((host) => ({ facts: [fault], node: nodeOf(host), ifMissing: fault, ifLate: fault }));
+  const taken = [STOP, EMPTYING].filter(({ isTaken }) => isTaken(work.step, visit));
+  return { provides: taken.flatMap(factsOf), needs: neededBy(visit).flatMap(needsOf) };
+};

@@ -1,0 +1,58 @@
+/** Checked before the next: nothing sees a node Ready after work that returns when its host is back. */
+import { upgradesKubelet } from '../../../engine/judge/facts/drain-protection.js';
+import { EARLY_POLLS } from '../../../model/gate-command.js';
+import { findNode } from '../../../model/inventory.js';
+import { firstOf } from '../../../model/list.js';
+import type { Gate } from '../../../model/plan.js';
+import { withGates } from '../../catalogue/recovery.js';
+import { type Reach, warningOf } from '../suspect.js';
+import { mayBreakNode, returnsAtOnce } from '../unrolled/effects.js';
+import { isOnOtherNodes, stretchFrom, type Wait, waitsIn } from '../unrolled/turns.js';
+import { type Fault, type PlanRule, stepRule, type Visit } from '../unrolled/visits.js';
+import type { Describe } from './found.js';
+import { missingWait, type WaitFault, whyEarly, wrongWait } from './waits.js';
+import { SPREADS } from './wordings.js';
+
+const SEES_ONLY_HOST: readonly unknown[] = ['host-up', 'host-down', 'node-not-ready', 'lb-member-drained'] satisfies Gate[];
+
+function withNodeCheck({ work }: Visit, fault: WaitFault, reach: Reach): Fault {
+  const repair = 'wait until the node is Ready, and stop if it is not';
+  return { ...fault, ...warningOf(reach, SPREADS), repair, edits: [[work.step.id, (own) => [withGates(own, ['node-ready'])]]] };
+}
+
+/** Whether another wait in the turn of the node may see what this one does not. One that is not understood does not make up for an ignored one. */
+function isMadeUpFor(wait: Wait, visit: Visit): boolean {
+  const waits = waitsIn(stretchFrom(visit, visit.work).stretch);
+  const others = waits.filter((one) => !isOnOtherNodes(one, visit.work) && whyEarly(one) === undefined);
+  const counts = ({ gate }: Wait): boolean => (typeof gate === 'object' ? wait.gate !== 'node-ready' : gate !== undefined);
+  return others.some((one) => counts(one) && !SEES_ONLY_HOST.includes(one.gate));
+}
+
+function wrongNodeCheck(wait: Wait, visit: Visit, message: string): Fault {
+  const { stretch } = stretchFrom(visit, visit.work);
+  return withNodeCheck(visit, wrongWait(visit, stretch, wait, message, 'does not wait until the node is Ready'), 'any');
+}
+
+/** A kubelet upgrade without a wait is judged on the paths of the text. */
+export const describeUncheckedNode: Describe = (visit, { outcome, wait }) => {
+  const { inventory, work } = visit;
+  if (!mayBreakNode(work.step) || !work.nodes.some((node) => findNode(inventory, node))) return undefined;
+  const early = wait && whyEarly(wait);
+  if (early) return isMadeUpFor(wait, visit) ? undefined : wrongNodeCheck(wait, visit, early);
+  if (outcome.fault !== 'no-check' || returnsAtOnce(work)) return undefined;
+  if (wait?.gate === 'node-ready' && isOnOtherNodes(wait, work))
+    return wrongNodeCheck(wait, visit, `this wait watches ${firstOf(wait.nodes, 2)}, and not the node that restarts`);
+  if (wait && !SEES_ONLY_HOST.includes(wait.gate)) return undefined;
+  const missing = missingWait(visit, stretchFrom(visit, work).stretch, 'the node to be Ready');
+  return withNodeCheck(visit, missing, upgradesKubelet(work.step) ? 'some' : 'typical');
+};
+
+/** A wait for Ready that also ends on NotReady, or whose failure lets the next node begin, is wrong after any work. */
+export const FAULTY_NODE_WAIT: PlanRule = stepRule((visit) => {
+  const isFaulty = (wait: Wait): boolean =>
+    typeof wait.gate === 'object'
+      ? wait.gate.command === EARLY_POLLS.notReady
+      : wait.gate === 'node-ready' && whyEarly(wait) !== undefined && stretchFrom(visit, visit.work).next !== undefined;
+  const wait = visit.work.waits.find((one) => isFaulty(one) && !isMadeUpFor(one, visit));
+  return wait && wrongNodeCheck(wait, visit, whyEarly(wait)!);
+});
