@@ -37,6 +37,7 @@ const CASES: Record<string, [script: string, outcomes: string[], args?: string[]
   ],
   'exit codes at which case stops': [loop([`timeout 60 ${DRAIN}`, 'case $? in 0) ;; 124) exit 2 ;; *) exit 1 ;; esac', ...REST], ''), []],
   'a drain of the first argument in each iteration': [loop(['kubectl drain "$1" --ignore-daemonsets', ...REST]), ['no-drain@4']],
+  'the kubeconfig option of OpenShift 3': [loop(['oc adm drain "$n" --config=admin.conf --ignore-daemonsets', ...REST]), []],
   'a flag': [loop([`ok=; ${DRAIN} && ok=1`, `if [ -n "$ok" ]; then ${WORK}; fi`, UNCORDON]), []],
   'a pipeline': [loop([`${DRAIN} | tee log`, ...REST]), ['drain-ignored@3']],
   'a pipeline with pipefail': [loop([`${DRAIN} | tee log`, ...REST], 'set -eo pipefail'), []],

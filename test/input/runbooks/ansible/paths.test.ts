@@ -35,6 +35,16 @@ const inventory = (hosts) => ({ files: { 'hosts.ini': `[workers]\n${hosts}\n` } 
 const CASES: Record<string, [string, string[], object?]> = {
   'a rolling play': [play(ROLLING, ...SOUND), []],
   'a play without serial': [play('workers', ...SOUND), ['concurrent']],
+  'a drain of all hosts before reboots in turn': [play('workers', DRAIN, `${REBOOT}, throttle: 1`, READY, UNCORDON), ['concurrent']],
+  'a throttle on all work': [play('workers', `block: ${list(...SOUND)}, throttle: 1`), []],
+  'a node name that each host reads from its files': [
+    play(
+      'workers',
+      "command: 'cat /etc/node-name', register: own",
+      ...SOUND.map((task) => task.replace(HOST, '{{ own.stdout }}').replace(', delegate_to: localhost', '')),
+    ),
+    ['concurrent'],
+  ],
   'a group of one host': [play('workers', ...SOUND), [], inventory('w1')],
   'a group of three hosts': [play('workers', ...SOUND), ['concurrent'], inventory('w[1:3]')],
   'a limit of one host': [play('workers', ...SOUND), [], { ...inventory('w[1:3]'), args: ['--limit', 'w2'] }],
@@ -115,8 +125,30 @@ const CASES: Record<string, [string, string[], object?]> = {
     ['skipped-while-cordoned'],
   ],
   'a wait for the host after the reboot module': [play(ROLLING, DRAIN, REBOOT, 'wait_for_connection: {}', UNCORDON), ['no-check']],
+  'a query of the next host about itself': [play(ROLLING, "command: 'uname -r', register: kernel", DRAIN, REBOOT, UNCORDON), ['no-check']],
+  'such a query under a condition': [
+    play(ROLLING, PROBE, "command: 'uname -r', register: kernel, when: probe.stat.exists", DRAIN, REBOOT, UNCORDON),
+    ['no-check'],
+  ],
+  'a query of the next host about the cluster': [
+    play(ROLLING, "command: 'etcdctl member list', register: etcd", DRAIN, REBOOT, UNCORDON),
+    [],
+  ],
   'a test for retries that have run out': [
     play(ROLLING, DRAIN, REBOOT, `${READY}, register: up, until: up.rc == 0, failed_when: false`, 'fail: {}, when: up is failed', UNCORDON),
+    [],
+  ],
+  'a query of the host after the uncordon': [
+    play("'workers[0]'", DRAIN, "shell: 'reboot', async: 1, poll: 0", UNCORDON, "command: 'uname -r'"),
+    [],
+  ],
+  'an unknown module that may uncordon': [
+    play(
+      ROLLING,
+      PROBE,
+      ...[DRAIN, REBOOT, READY].map((task) => `${task}, when: probe.stat.exists`),
+      'acme_node: { schedulable: true }, when: taken',
+    ),
     [],
   ],
   'an uncordon in always': [play(ROLLING, `block: ${list(DRAIN, REBOOT, READY)}, always: ${list(UNCORDON)}`), []],

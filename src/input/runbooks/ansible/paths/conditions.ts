@@ -91,10 +91,11 @@ export function insteadOf(parts: readonly Part[], { reading }: Position, at: Fil
   const drain = steps.find(({ effect }) => effect === 'drain');
   if (drain && source === 'cordon') return [check('cordon', drain.node, site)];
   if (steps.some(cordons)) return [];
-  const uncordon = steps.find(({ effect }) => effect === 'uncordon');
+  const uncordon = steps.find(({ effect }) => effect === 'uncordon' || (effect === 'unread' && reading.hasOptionalCordon));
   if (uncordon && (reading.hasOptionalCordon || source !== 'host')) return [stepAt('unread', uncordon.node, at)];
   const checks = endsInFailure(parts) ? source !== 'choice' : everyPart(parts).some(({ kind }) => kind === 'check' || kind === 'pause');
-  return checks ? [check('unknown', undefined, site)] : [];
+  const [node, other] = new Set(everyPart(parts).flatMap((part) => (part.kind === 'check' ? [part.node ?? '*'] : [])));
+  return checks ? [check('unknown', node === '*' || other ? undefined : node, site)] : [];
 }
 
 /** Runs `parts` if all conditions hold, and `otherwise` if not. */

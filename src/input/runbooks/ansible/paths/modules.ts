@@ -26,7 +26,7 @@ export interface Performed {
 }
 
 /** In the name of work that is not known, these words suggest that it protects the node itself. */
-export const MAY_PROTECT = /drain|cordon|evict/i;
+export const MAY_PROTECT = /drain|cordon|evict|schedulable/i;
 const BOOT = /boot_?id|uptime/i;
 
 /** Whether `until` reads earlier results, and nothing that an attempt could change. */
@@ -114,6 +114,7 @@ function losesPaths(steps: readonly RunbookStep[], parts: readonly Part[], text:
   );
 }
 
+const ASKS_OTHERS = /(?<!system|journal)ctl\b|\b(?:oc|helm|ps|curl|wget|ssh|nc|ping|status|health)\b/;
 const QUERIES = /^(?:uri|ping|setup|async_status|wait_for\w*|k8s_info)$/;
 
 /** Whether a task without a step may still hold the play back. */
@@ -124,6 +125,10 @@ function mayCheck(call: Call, text: string): boolean {
   // The boot ID is read so that a later task can compare it.
   return !BOOT.test(text) && ('register' in fields || isReadOnlyCommand(showUnknown(text)));
 }
+
+/** One query of a host about itself, such as for a version, says nothing about the host before it. */
+const asksOwnHost = (call: Call, text: string): boolean =>
+  !isRetried(call) && call.host === call.target.host && isReadOnlyCommand(showUnknown(text)) && !ASKS_OTHERS.test(text);
 
 function pauseOf({ args }: Call, site: Site): Part[] | undefined {
   const { seconds, minutes } = args();
@@ -140,11 +145,12 @@ export function perform(call: Call, position: Position): Performed {
   if (isDryRun(call)) return { parts: [], outcome };
   const [mentioned] = standInsIn(text);
   const site: Site = { at: placeAt(at), host: call.node, mentioned, canFail: !isDetached(call) };
-  const finish = (parts: readonly Part[]): Performed => ({ parts: parts.map(withRefs(position, task.module)), outcome });
+  const words = COMMAND_MODULES.has(task.module) ? '' : `${task.module} ${Object.keys(call.args()).join()}`;
+  const finish = (parts: readonly Part[]): Performed => ({ parts: parts.map(withRefs(position, words)), outcome });
   const step = (effect: 'unknown' | 'unread' | 'change', node = mentioned ?? call.node): Part[] => [
     { kind: 'step', effect, node, at: site.at, canFail: site.canFail, ...outcome.unknown },
   ];
-  const observing = (observes: Observation): Performed => finish([check(observes, observes === 'unknown' ? undefined : mentioned, site)]);
+  const observing = (observes: Observation): Performed => finish([check(observes, mentioned, site)]);
 
   const steps = isDetached(call) ? detached(outcome.steps) : outcome.steps;
   const parts = partsOfSteps(call, steps, site, position);
@@ -160,5 +166,6 @@ export function perform(call: Call, position: Position): Performed {
   if (awaitsVersion(call, text)) return observing('renewed');
   if (parts.length > 0) return { parts, outcome };
   if (risks.some((kind) => kind !== 'remote')) return finish(step('change', call.node));
-  return mayCheck(call, text) ? observing('unknown') : finish([]);
+  if (!mayCheck(call, text)) return finish([]);
+  return finish([asksOwnHost(call, text) ? check('host', call.node, site) : check('unknown', undefined, site)]);
 }

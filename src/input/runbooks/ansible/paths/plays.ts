@@ -84,7 +84,8 @@ function spreadOf(
   const count = hosts ? 'several' : countOf(pattern);
   if (runsOnce || count === 'one') return { members: hosts?.length === 1 ? hosts : single, atOnce: 'one' };
   if (!hasSerial && (needsLimit || !count)) return { members: single, atOnce: 'some' };
-  return { members: hosts, atOnce: batch === 'all' && limits.some(Boolean) ? 'some' : batch };
+  const drainsBatch = stepsIn(body).some((step) => step.effect === 'drain' && !limited.has(step));
+  return { members: hosts, atOnce: batch === 'all' && limits.some(Boolean) && !drainsBatch ? 'some' : batch };
 }
 
 function sectionParts(play: Located, position: Position): Part[] {

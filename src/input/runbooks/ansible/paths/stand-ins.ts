@@ -1,6 +1,6 @@
 /** Modules and polling loops need the name of a node of a cluster, so each expression for a node gets a stand-in. */
 import type { NodeRef } from '../../../../model/procedure.js';
-import { hasUnknown, showUnknown, unknownValue } from '../../../../source/shell.js';
+import { hasUnknown, showUnknown, unknownNames, unknownValue } from '../../../../source/shell.js';
 import { STAND_IN, STAND_IN_CLUSTER } from '../../paths/stand-in.js';
 import { isYes, type Mapping, OpenMapping, textOf } from '../jinja/values.js';
 import type { Call } from '../modules/call.js';
@@ -37,7 +37,8 @@ export function refOf({ nodes, reading }: Pick<Position, 'nodes' | 'reading'>, n
 function nodeFor(unknown: string, { task, target, host, scope, run }: Call, { reading, play, item }: Position): string {
   if (reading.expressions.includes(unknown)) return standInFor(reading, unknown);
   if (item) return item.standIn;
-  const isPerHost = play.hasSerial || host !== target.host || identifiesHost(task, run.host(target.host));
+  const isFromHost = unknownNames(unknown).some((name) => reading.sources.get(name) === 'host');
+  const isPerHost = play.hasSerial || isFromHost || host !== target.host || identifiesHost(task, run.host(target.host));
   return target.host === HOST && isPerHost && !isYes(scope.keywords['run_once']) ? HOST : standInFor(reading, unknown);
 }
 
