@@ -4,7 +4,7 @@ import { type Place, placeKey } from '../../model/place.js';
 import { cordons, type NodeRef, type Procedure, type StepPart, stepsIn } from '../../model/procedure.js';
 import { unlessThrows } from '../../model/values.js';
 import { afterCheck, afterOtherCheck, afterPause, afterStep, type NodeState, stopsPods, withoutOpenCheck } from './lifecycle.js';
-import { keyOfNodes, type Nodes, numberOf, targetsIn, withNode } from './nodes.js';
+import { keyOfNodes, keysOfNodes, type Nodes, numberOf, targetsIn, withNode } from './nodes.js';
 import type { Observer, PropertyCheck, Visit } from './observer.js';
 import type { Outcome } from './outcomes.js';
 import { type Event, followPaths, TooManyPaths } from './paths.js';
@@ -52,8 +52,15 @@ const leftBehind = (node: NodeState): NodeState =>
     ? withoutOpenCheck(node)
     : { job: node.job, installed: node.installed, isRetired: node.isRetired };
 
+/** The nodes that are out of service, or else one that has been uncordoned before any work. Work on an unknown host is meant for them. */
+function heldIn(nodes: State): NodeRef[] {
+  const namesOf = (isHeld: (node: NodeState) => unknown): NodeRef[] => [...nodes].flatMap(([name, node]) => (isHeld(node) ? name : []));
+  const cordoned = namesOf(({ cordon }) => cordon);
+  return cordoned.length > 0 ? cordoned : namesOf(({ wasIdle }) => wasIdle);
+}
+
 /** Returns the steps that are `unexplained`. */
-function follow(procedure: Procedure, observers: readonly Observer[], followsFailure: boolean): StepPart[] {
+function follow(procedure: Procedure, observers: readonly Observer[], isSample: boolean): StepPart[] {
   const { parts } = procedure;
   const work = workIn(parts);
   const targetsOf = targetsIn(parts);
@@ -61,7 +68,7 @@ function follow(procedure: Procedure, observers: readonly Observer[], followsFai
 
   function after(nodes: State, event: Event, values: Values): State {
     const all = [...nodes.keys()];
-    const cordoned = all.filter((name) => nodes.get(name)!.cordon);
+    const cordoned = heldIn(nodes);
     const visit = (name: NodeRef): Visit => ({ name, node: nodes.get(name) ?? {}, nodes, values });
     function notify(names: readonly NodeRef[], tell: (observer: Observer, visit: Visit) => void): void {
       for (const name of names) for (const observer of observers) tell(observer, visit(name));
@@ -115,7 +122,7 @@ function follow(procedure: Procedure, observers: readonly Observer[], followsFai
     }
   }
 
-  followPaths<State>(parts, { initial: new Map(), keyOf: keyOfNodes, after, followsFailure: () => followsFailure });
+  followPaths<State>(parts, { initial: new Map(), keyOf: keyOfNodes, after, sampledBy: isSample ? keysOfNodes : undefined });
   return [...unexplained];
 }
 
@@ -126,9 +133,9 @@ const mayTakeNode = (step: StepPart): boolean =>
   step.nodes !== undefined || cordons(step) || isKnownWork(step) || (step.effect === 'unknown' && step.node !== undefined);
 
 /** Undefined if there are too many paths. */
-function proofOf(procedure: Procedure, followsFailure: boolean): Proof | undefined {
+function proofOf(procedure: Procedure, isSample: boolean): Proof | undefined {
   const observers = CHECKS.map((check) => check(procedure));
-  const unexplained = unlessThrows(() => follow(procedure, observers, followsFailure), TooManyPaths);
+  const unexplained = unlessThrows(() => follow(procedure, observers, isSample), TooManyPaths);
   if (!unexplained) return undefined;
   const outcomes = observers.flatMap((observer) => observer.outcomes());
   return { outcomes: uniqueBy(outcomes, keyOf), unexplained, unread: procedure.unread };
@@ -138,11 +145,10 @@ function proofOfNodes(procedure: Procedure): Proof {
   const steps = stepsIn(procedure.parts);
   if (!steps.some(mayTakeNode))
     return { outcomes: [], unexplained: steps.filter(({ effect }) => effect === 'unknown'), unread: procedure.unread };
-  const proof = proofOf(procedure, true);
+  const proof = proofOf(procedure, false);
   if (proof) return proof;
-  // Jobs multiply the states of their nodes, and are a mistake without any failure.
-  const isKept = ({ fault, undecidedAt, step }: Outcome): boolean => step.nodes !== undefined || (fault === 'concurrent' && !undecidedAt);
-  const outcomes = proofOf(procedure, false)?.outcomes.filter(isKept) ?? [];
+  // A sample of the paths shows mistakes, and proves nothing.
+  const outcomes = proofOf(procedure, true)?.outcomes.filter(({ undecidedAt, step }) => !undecidedAt || step.nodes) ?? [];
   return { outcomes, unexplained: [], unread: steps.find(mayTakeNode)!.at };
 }
 

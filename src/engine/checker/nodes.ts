@@ -13,19 +13,25 @@ const OWN_HOST: NodeRef = '\0own';
 let count = 0;
 export const numberOf = memoize((_part: object) => count++);
 
+/** Which line leaves a property undecided does not matter, so paths that differ only in that are joined. */
+function keyOfValue(field: string, value: StepPart | CheckPart | string): string | number {
+  if (typeof value !== 'object') return value;
+  if (!field.startsWith('unread')) return numberOf(value);
+  return value.kind === 'step' ? value.effect : value.observes;
+}
+
 const keyOfNode = memoize((node: object): string =>
   Object.entries(node)
-    .map(([field, value]) => `${field}=${typeof value === 'object' ? numberOf(value) : value}`)
+    .map(([field, value]) => `${field}=${keyOfValue(field, value)}`)
     .sort()
     .join(),
 );
 
-export const keyOfNodes = memoize((nodes: Nodes<object>): string =>
-  [...nodes]
-    .map(([name, node]) => `${name} ${keyOfNode(node)}`)
-    .sort()
-    .join(),
+export const keysOfNodes = memoize((nodes: Nodes<object>): string[] =>
+  [...nodes].map(([name, node]) => `${name} ${keyOfNode(node)}`).sort(),
 );
+
+export const keyOfNodes = memoize((nodes: Nodes<object>): string => keysOfNodes(nodes).join());
 
 /** A field that is undefined is left out, and so is a node without fields. */
 export function withNode<N extends object>(nodes: Nodes<N>, name: NodeRef, node: N): Nodes<N> {

@@ -1,6 +1,6 @@
 /** Collects what each path shows about a property at one step. */
 import { append } from '../../model/collections.js';
-import { type Place, placeKey } from '../../model/place.js';
+import type { Place } from '../../model/place.js';
 import {
   type CheckPart,
   everyPart,
@@ -58,8 +58,6 @@ export type Lapse = Omit<Outcome, 'property' | 'step'>;
 
 export const undecidedAt = (place: Place, outcome: Outcome): Outcome => ({ ...outcome, undecidedAt: outcome.undecidedAt ?? place });
 
-const keyOf = ({ fault, place, undecidedAt: reason }: Outcome): string => (reason ? placeKey(reason) : `${fault} ${placeKey(place)}`);
-
 export interface Outcomes {
   /** The property holds for this step on the current path. */
   readonly hold: (step: StepPart, values: Values) => void;
@@ -84,7 +82,9 @@ export function collectOutcomes(property: Property, parts: readonly Part[]): Out
 
   function all(): Outcome[] {
     const byStep = [...Map.groupBy(others, ({ outcome }) => outcome.step).values()];
-    const groups = byStep.flatMap((own) => [...Map.groupBy(own, ({ outcome }) => keyOf(outcome)).values()]);
+    const groups = byStep.flatMap((own) => [
+      ...Map.groupBy(own, ({ outcome }) => (outcome.undecidedAt ? undefined : outcome.fault)).values(),
+    ]);
     const chosen = new Set(groups.filter(isChosen).flat());
     return others.filter((one) => !chosen.has(one)).map(({ outcome }) => outcome);
   }

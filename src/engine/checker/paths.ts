@@ -45,6 +45,8 @@ export interface Analysis<S> {
   readonly initial: S;
   /** Equal for states that are the same. */
   readonly keyOf: (state: S) => string;
+  /** If it is given, only enough paths are followed to show each of these parts of a state, and not all their combinations. */
+  readonly sampledBy?: ((state: S) => readonly string[]) | undefined;
   /** The state after an event. */
   readonly after: (state: S, event: Event, values: Values) => S;
   /** Whether the paths on which a step or a check fails are followed. By default, all are. */
@@ -61,6 +63,9 @@ const MAX_PATHS = 256;
 
 /** Bounds the time for a procedure with many variables: the values of all paths, summed over all parts. The project's own limit. */
 const MAX_VALUES_VISITED = 2_000_000;
+
+/** So few states are all followed. The project's own limit. */
+const MIN_SAMPLE = 16;
 
 export class TooManyPaths extends Error {}
 
@@ -79,18 +84,35 @@ function rememberedIn(parts: readonly Part[]): ReadonlySet<string> {
 const joinsJobs = memoize(({ body }: Each): boolean => everyPart(body).some(({ kind }) => kind === 'join'));
 
 /** Throws `TooManyPaths`. */
-export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, followsFailure = () => true }: Analysis<S>): void {
+export function followPaths<S>(
+  parts: readonly Part[],
+  { initial, keyOf, sampledBy, after, followsFailure = () => true }: Analysis<S>,
+): void {
   type Paths = readonly Path<S>[];
   const membersOf = representatives(parts);
   const read = rememberedIn(parts);
   let visited = 0;
   const jumped = new Map<number, Path<S>[]>();
 
-  const keyOfPath = ({ state, values }: Path<S>): string => `${values.get(STATUS)?.listed.toSorted().join()} ${keyOf(state)}`;
+  const statusOf = ({ values }: Path<S>): string => `${values.get(STATUS)?.listed.toSorted().join()} `;
+  const keyOfPath = (path: Path<S>): string => statusOf(path) + keyOf(path.state);
+
+  /** The states with the most parts come first, because they show what nodes do to each other. */
+  function sampleOf(alike: readonly Paths[]): readonly Paths[] {
+    if (!sampledBy || alike.length <= MIN_SAMPLE) return alike;
+    const shown = new Set<string>();
+    const partsOf = ([path]: Paths): string[] => ['', ...sampledBy(path!.state)].map((part) => statusOf(path!) + part);
+    function showsMore(same: Paths): boolean {
+      const { size } = shown;
+      for (const part of partsOf(same)) shown.add(part);
+      return shown.size > size;
+    }
+    return alike.toSorted((a, b) => sampledBy(b[0]!.state).length - sampledBy(a[0]!.state).length).filter(showsMore);
+  }
 
   function joined(paths: Paths): Paths {
     if (paths.length < 2) return paths;
-    const alike = [...Map.groupBy(paths, keyOfPath).values()];
+    const alike = sampleOf([...Map.groupBy(paths, keyOfPath).values()]);
     if (alike.length > MAX_PATHS) throw new TooManyPaths();
     return alike.flatMap((same) => combinationsOf(same.map(({ values }) => values)).map((values) => ({ state: same[0]!.state, values })));
   }

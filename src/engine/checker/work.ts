@@ -4,7 +4,7 @@
  */
 import { append } from '../../model/collections.js';
 import { type CheckPart, cordons, type NodeEffect, type Part, type StepPart } from '../../model/procedure.js';
-import { cordonedRefs, keyOfNodes, type Nodes, targetsIn, withNode } from './nodes.js';
+import { cordonedRefs, keyOfNodes, keysOfNodes, type Nodes, targetsIn, withNode } from './nodes.js';
 import { type Event, followPaths } from './paths.js';
 
 const KNOWN_WORK: ReadonlySet<NodeEffect> = new Set([
@@ -106,7 +106,13 @@ export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
     return serving.reduce((rest, name) => withNode(rest, name, {}), changed);
   }
 
-  followPaths<Nodes<Search>>(parts, { initial: new Map(), keyOf: keyOfNodes, after, followsFailure: mayBeQuestion });
+  followPaths<Nodes<Search>>(parts, {
+    initial: new Map(),
+    keyOf: keyOfNodes,
+    sampledBy: keysOfNodes,
+    after,
+    followsFailure: mayBeQuestion,
+  });
   for (const steps of candidates.values()) {
     const highest = Math.max(...steps.map(rankOf));
     for (const step of steps) if (rankOf(step) === highest) work.add(step);

@@ -74,14 +74,24 @@ const HINTS: readonly (readonly [Hint, RegExp])[] = [
   ['stop', /\bstop|\bshut|kill|manifest/i],
   ['delete', /\b(?:rm|mv)\b|\b(?:mov|delet|remov|clea[rn]|wip|empt|renam|purg)/i],
   ['leave-etcd', /etcd|member|\breset|remove.node/i],
+  // A script or a playbook may do anything.
+  [
+    'undo',
+    /uncordon|schedul|\bback\b|\b(?:re)?(?:start|enabl|join)|\bre(?:stor|sum|turn|vert|vers)|\bundo|\.\/|\.(?:sh|py|ya?ml)\b|\bmake /i,
+  ],
 ];
 
-/** Words in another script than the Latin one may mean anything. Of another file, only the name is at hand. */
+/** Words in another script than the Latin one may mean anything. */
+export function hintsIn(words: string): Hint[] {
+  const isForeign = /(?!\p{Script=Latin})\p{Letter}/u.test(words);
+  return HINTS.filter(([, pattern]) => isForeign || pattern.test(words)).map(([hint]) => hint);
+}
+
+/** Of another file, only the name is at hand. */
 function withHints(line: OmittedLine, { file, text }: Source): OmittedLine {
   const { start = 0, end = 0 } = offsetsOf(line.place) ?? {};
   const words = line.place.file === file ? text.slice(start, end) : line.place.file;
-  const isForeign = /(?!\p{Script=Latin})\p{Letter}/u.test(words);
-  return { ...line, hints: HINTS.filter(([, pattern]) => isForeign || pattern.test(words)).map(([hint]) => hint) };
+  return { ...line, hints: hintsIn(words) };
 }
 
 /** `findings` are those of the runbook's reader. `prose` is its text, if that is a document for people. */

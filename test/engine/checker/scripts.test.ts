@@ -19,6 +19,15 @@ const RUN = 'run() { if [ $dry = yes ]; then echo "$@"; else "$@"; fi; }';
 
 const CASES: Record<string, [script: string, outcomes: string[], args?: string[]]> = {
   'a sound loop': [loop([DRAIN, ...REST]), []],
+  'a drain that each arm of an option ignores': [
+    loop(['if [ "$FAST" = 1 ]; then', `${DRAIN} --force || true`, 'else', `${DRAIN} || true`, 'fi', ...REST]),
+    ['drain-ignored@4', 'drain-ignored@6'],
+  ],
+  'a host that stops after its node is drained and deleted': [loop([DRAIN, 'kubectl delete node "$n"', 'ssh "$n" poweroff']), []],
+  'work on an address after an early uncordon': [
+    ['set -e; n=$1', DRAIN, UNCORDON, 'ssh "$2" sudo reboot'].join('\n'),
+    ['uncordoned-early@3'],
+  ],
 
   'a failure that nothing stops': [loop([DRAIN, ...REST], ''), ['drain-ignored@3']],
   'a status that is tested': [loop([DRAIN, '[ $? -eq 0 ] || exit 1', ...REST], ''), []],

@@ -1,9 +1,11 @@
-/** Checked before the next: nothing sees a node Ready after work that returns when its host is back. */
+/** Checked before the next: nothing sees a node Ready after a boot or an upgrade of its kubelet. */
 import { upgradesKubelet } from '../../../engine/judge/facts/drain-protection.js';
 import { EARLY_POLLS } from '../../../model/gate-command.js';
 import { findNode } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
+import { type Place, placeOf } from '../../../model/place.js';
 import type { Gate } from '../../../model/plan.js';
+import { pausedAndChecked } from '../../catalogue/fresh-checks.js';
 import { withGates } from '../../catalogue/recovery.js';
 import { type Reach, warningOf } from '../suspect.js';
 import { mayBreakNode, returnsAtOnce } from '../unrolled/effects.js';
@@ -11,7 +13,7 @@ import { isOnOtherNodes, stretchFrom, type Wait, waitsIn } from '../unrolled/tur
 import { type Fault, type PlanRule, stepRule, type Visit } from '../unrolled/visits.js';
 import type { Describe } from './found.js';
 import { missingWait, type WaitFault, whyEarly, wrongWait } from './waits.js';
-import { SPREADS } from './wordings.js';
+import { SPREADS, WORDINGS } from './wordings.js';
 
 const SEES_ONLY_HOST: readonly unknown[] = ['host-up', 'host-down', 'node-not-ready', 'lb-member-drained'] satisfies Gate[];
 
@@ -33,17 +35,31 @@ function wrongNodeCheck(wait: Wait, visit: Visit, message: string): Fault {
   return withNodeCheck(visit, wrongWait(visit, stretch, wait, message, 'does not wait until the node is Ready'), 'any');
 }
 
-/** A kubelet upgrade without a wait is judged on the paths of the text. */
+/** The Node keeps the status of the old kubelet for a while, so a pause comes before the check. */
+function uncheckedKubelet({ turns, work }: Visit, wait: Wait | undefined, unread: Place | undefined): Fault {
+  const following = turns.slice(work.index + 1).map(({ step }) => step);
+  return {
+    ...WORDINGS[wait ? 'check-passes-at-once' : 'no-check'],
+    place: wait?.place ?? placeOf(work.step, 'action'),
+    unread,
+    edits: [[work.step.id, (own) => pausedAndChecked(own, ['node-ready'], following)]],
+  };
+}
+
 export const describeUncheckedNode: Describe = (visit, { outcome, wait }) => {
   const { inventory, work } = visit;
   if (!mayBreakNode(work.step) || !work.nodes.some((node) => findNode(inventory, node))) return undefined;
   const early = wait && whyEarly(wait);
   if (early) return isMadeUpFor(wait, visit) ? undefined : wrongNodeCheck(wait, visit, early);
+  const { stretch } = stretchFrom(visit, work);
+  const missing = missingWait(visit, stretch, 'the node to be Ready');
+  const hasNoWait = waitsIn(stretch).every(({ gate }) => gate === undefined);
+  const isStale = outcome.fault === 'check-passes-at-once' && !outcome.undecidedAt;
+  if (work.step.component === 'kubelet' && (hasNoWait || isStale)) return uncheckedKubelet(visit, wait, missing.unread);
   if (outcome.fault !== 'no-check' || returnsAtOnce(work)) return undefined;
   if (wait?.gate === 'node-ready' && isOnOtherNodes(wait, work))
     return wrongNodeCheck(wait, visit, `this wait watches ${firstOf(wait.nodes, 2)}, and not the node that restarts`);
   if (wait && !SEES_ONLY_HOST.includes(wait.gate)) return undefined;
-  const missing = missingWait(visit, stretchFrom(visit, work).stretch, 'the node to be Ready');
   return withNodeCheck(visit, missing, upgradesKubelet(work.step) ? 'some' : 'typical');
 };
 

@@ -18,7 +18,7 @@ import { memoize } from '../../../model/memoize.js';
 import type { Relations } from '../unrolled/procedure.js';
 import { stopsKubelet } from './drain.js';
 import { type Describe, factsOn } from './found.js';
-import { unreadStep } from '../unrolled/unread-lines.js';
+import { unreadUndo } from '../unrolled/unread-lines.js';
 
 /** Something that a step takes out of service for the work on a host. */
 interface Hold {
@@ -144,7 +144,7 @@ function notUndone(visit: Visit, isLate: boolean): Fault {
     message: `this step ${fault}${isLate ? '' : ', and no later step undoes that'}`,
     fault,
     repair: `${hold.repair(step)} after the work`,
-    unread: unreadStep(visit, visit.turns.slice(last.index, isInPhases(visit) ? undefined : next?.index)),
+    unread: unreadUndo(visit, visit.turns.slice(last.index, isInPhases(visit) ? undefined : next?.index)),
     edits: [undoingEdit(visit)],
     ...warningOf(reach, consequence),
   };

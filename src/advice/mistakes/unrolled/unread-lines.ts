@@ -1,4 +1,5 @@
 /** Finds a line that was not understood, and that may be the step which a plan seems to lack. */
+import { hintsIn } from '../../../input/runbooks/outline.js';
 import { isSimulatedGate } from '../../../kubernetes/addons/recovery.js';
 import { runsUnknownProgram } from '../../../model/effects.js';
 import { isEarlyPoll, pollsApi } from '../../../model/gate-command.js';
@@ -39,6 +40,13 @@ export const unreadStep = (
 ): Place | undefined =>
   omittedAfter(procedure, turns, 'unread') ??
   placeOfCommand(turns.slice(1).find((turn) => turn && runsUnknownProgram(turn.step) && accepts(turn)));
+
+/** The same for a line that may undo a step. A document has other text among its commands, so only suspicious words count there. */
+export function unreadUndo(procedure: UnrolledPlan, turns: readonly Turn[]): Place | undefined {
+  const mayUndo = ({ step }: Turn): boolean => !procedure.plan.isProse || hintsIn(step.command ?? '').includes('undo');
+  const unknown = turns.slice(1).find((turn) => runsUnknownProgram(turn.step) && mayUndo(turn));
+  return hintedAfter(procedure, turns, 'unread', 'undo') ?? placeOfCommand(unknown);
+}
 
 /** A line after the first of the turns that waits for something unknown. */
 export function unreadWait(procedure: UnrolledPlan, turns: readonly Turn[]): Place | undefined {

@@ -1,0 +1,67 @@
+/** The checker follows the simulated path of every format. Its faults do not depend on the format, or on knowing the work. */
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { lint as lintAlone } from '../../input/assumed/helpers.js';
+
+const test = suite('the simulated path');
+
+const page = (commands: string[], ...prose: string[]) => ({
+  'plan.md': ['# Patch the workers', '```bash', ...commands, '```', ...prose, ''].join('\n'),
+});
+const mistakesIn = (files: Record<string, string>) =>
+  lintAlone(files)
+    .open.filter(({ mistake }) => mistake && !mistake.isQuestion && !mistake.question)
+    .map(({ rule }) => rule);
+
+const drain = (node: string) => `kubectl drain ${node} --ignore-daemonsets`;
+const upgrade = (node: string) => [
+  `ssh ${node} sudo kubeadm upgrade node`,
+  `ssh ${node} sudo apt-get install -y kubelet=1.35.2-1.1`,
+  `ssh ${node} sudo systemctl restart kubelet`,
+];
+
+for (const work of ['ssh worker-1 sudo reboot', 'ilorest reboot --url worker-1-ilo'])
+  test(`a page that uncordons before "${work}" has that mistake`, () =>
+    assert.equal(mistakesIn(page([drain('worker-1'), 'kubectl uncordon worker-1', work])), ['plan/uncordoned-too-early']));
+
+test('nodes that are drained together and never uncordoned stay cordoned', () => {
+  const commands = [drain('worker-1'), drain('worker-2'), ...upgrade('worker-1'), ...upgrade('worker-2')];
+  assert.equal(mistakesIn(page(commands)), ['plan/not-undone', 'plan/not-undone']);
+  assert.equal(mistakesIn(page([...commands, 'kubectl uncordon worker-1 worker-2'])), []);
+});
+
+test('an unknown command of a page may be the uncordon only if its words suggest that', () => {
+  const endingWith = (command: string) => mistakesIn(page([drain('worker-1'), ...upgrade('worker-1'), command]));
+  assert.equal(endingWith('cmdbctl update worker-1'), ['plan/not-undone']);
+  assert.equal(endingWith('fleetctl enable worker-1'), []);
+  assert.equal(endingWith('./finish.sh worker-1'), []);
+});
+
+test('a node that is drained and deleted needs no second drain before its host stops', () =>
+  assert.equal(mistakesIn(page([drain('worker-1'), 'kubectl delete node worker-1', 'ssh worker-1 sudo poweroff'])), []));
+
+test('kubeadm upgrade node on a worker is no upgrade of the control plane', () => {
+  const body = [
+    drain('"$node"'),
+    ...upgrade('"$node"'),
+    'sleep 60',
+    'kubectl wait --for=condition=Ready "node/$node"',
+    'kubectl uncordon "$node"',
+  ];
+  const script = ['set -e', 'for node in $(kubectl get nodes -o name | cut -d/ -f2); do', ...body, 'done', ''].join('\n');
+  assert.not(mistakesIn({ 'plan.sh': script }).includes('plan/wrong-order'));
+});
+
+test('a recipe that upgrades kubelets in a loop needs a check, as a script does', () => {
+  const recipeWith = (...checks: string[]) => {
+    const body = [drain('$$node'), ...upgrade('$$node'), ...checks, 'kubectl uncordon $$node'];
+    return { Makefile: `roll:\n\tset -e; for node in worker-1 worker-2; do ${body.join('; ')}; done\n` };
+  };
+  const rulesWith = (...checks: string[]) => lintAlone(recipeWith(...checks), '--', 'roll').open.map(({ rule }) => rule);
+  const READY = 'kubectl wait --for=condition=Ready node/$$node';
+  assert.equal(rulesWith(), ['plan/no-wait']);
+  assert.equal(rulesWith(READY), ['plan/wrong-wait']);
+  assert.equal(rulesWith('sleep 60', READY), []);
+});
+
+test.run();
