@@ -1,7 +1,8 @@
 /** Runs a runbook's reader for one cluster, within the limits and with the user's answers to its guesses. */
 import { parseAnswer } from '../../model/answer.js';
+import { namesInventedObject } from '../../model/assumed-cluster.js';
 import type { Inventory } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { token } from '../../model/place.js';
 import type { Procedure } from '../../model/procedure.js';
 import type { Answer, RunbookReading } from '../../model/reading.js';
@@ -102,6 +103,13 @@ function readAnswers(file: string, text: string): ReadonlyMap<string, Answer> {
   );
 }
 
+/** It depends on no cluster and on no invented node, so one reading serves for assuming a cluster and for every real one. */
+export const procedureOf = memoizePerKey(
+  (source: Parsed['source'], runbook: Runbook, answerTo?: RunbookContext['guess']) =>
+    readProcedure(source, runbook, answerTo ?? (() => undefined)),
+  ({ args, variables }, answerTo?) => JSON.stringify([args, [...variables].filter(([, value]) => !namesInventedObject(value)), !answerTo]),
+);
+
 function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Inventory): Interpreted {
   const { text } = source;
   const { reader, files, included } = runbook;
@@ -165,10 +173,10 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       const found = unlessRefused(() => reader.read({ file, text }, trial));
       return found && [...trial.problems, ...caveatsOf(found)];
     };
-    const problems = runbook.skipsHiddenVariables
+    const problems = runbook.isTrial
       ? context.problems
       : withAllVariables(context.problems, { text, given: runbook.variables, inventory }, problemsWith);
-    const procedure = runbook.isTrial ? undefined : readProcedure({ file, text }, runbook, answerTo);
+    const procedure = runbook.isTrial ? undefined : procedureOf(source, runbook, answers.size > 0 ? answerTo : undefined);
     const named = withIds(steps);
     const guesses = context.guesses.map((guess) => ({
       ...summaryOf(guess),

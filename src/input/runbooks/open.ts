@@ -12,10 +12,8 @@ import type { RunbookContext, RunbookReader } from './runbook.js';
 
 export interface Runbook extends Pick<RunbookContext, 'files' | 'variables' | 'args' | 'secrets' | 'aliases' | 'trace' | 'listHosts'> {
   readonly reader: RunbookReader;
-  /** The reading only looks at the steps. It leaves out other environments, and the content to which an acceptance is bound. */
+  /** The reading only looks at the steps. It leaves out other environments, hidden variables, and what an acceptance is bound to. */
   readonly isTrial?: true;
-  /** The runbook is not read again to find the variables that it needs once the missing ones have values. */
-  readonly skipsHiddenVariables?: boolean;
   /** The limit that its text exceeds. Only an excerpt is then kept. */
   readonly refusal: string | undefined;
   /** The other files that it has read so far. */

@@ -83,6 +83,31 @@ long(test)('a script that is given its node is linted for one, and --var overrul
   assert.equal(nodesOf(lint(files, '--var', 'NODE=worker-7')), ['worker-7']);
 });
 
+test('only the variables that stand for nodes get one', () => {
+  const filledIn = (...lines: string[]) => /filled in for (.*)\)/.exec(lint(script(...lines)).cluster)?.[1];
+  const drain = 'kubectl drain --timeout="$NODE_TIMEOUT" --ignore-daemonsets "$node"';
+  assert.is(filledIn('node=$1', drain, REBOOT, UNCORDON), '$node');
+  assert.is(filledIn(DRAIN, 'for unit in $UNITS; do ssh "$node" sudo systemctl restart "$unit"; done', UNCORDON), '$node');
+  assert.is(filledIn('node=$1', 'address=$2', DRAIN, 'ssh "$address" sudo reboot', UNCORDON), '$node and $address');
+});
+
+test('a script that ends unless its first host is a node shows its other hosts too', () => {
+  const { cluster } = lint(
+    script(
+      'ssh cp-1 sudo kubeadm upgrade plan',
+      'kubectl get nodes | grep -q cp-1 || exit 1',
+      'for n in w1 w2 w3 w4; do kubectl cordon $n; done',
+    ),
+  );
+  assert.match(cluster, '4 workers');
+});
+
+test('a host that a playbook joins unless it is a node is a new one, so its reboot needs no drain', () => {
+  const join = '{ command: "kubeadm join 10.0.0.1:6443 --token a.b", args: { creates: /etc/kubernetes/kubelet.conf } }';
+  const { open } = lint({ ...PLAYBOOK, 'plan.yml': `- hosts: workers\n  tasks:\n    - reboot:\n    - ${join}\n` });
+  assert.not.ok(open.some(({ rule }) => rule === 'plan/no-drain'));
+});
+
 test('the nodes have the prefix and the domain that stand around a placeholder', () => {
   for (const name of ['<worker>.lab.example', 'k8s-<worker>']) {
     const lines = [DRAIN, REBOOT, NOT_READY, READY, UNCORDON].map((line) => line.replace(/"(node\/)?\$node"/, `$1${name}`));

@@ -2,7 +2,6 @@
 import { hasTrait } from '../../../model/actions.js';
 import { callsOf } from '../../../model/effects.js';
 import { type ActionStep, actionsOf } from '../../../model/plan.js';
-import type { Host } from './outline.js';
 import type { Trial } from './trial.js';
 import type { Variables } from './variables.js';
 
@@ -15,8 +14,8 @@ function stoppedMachines(step: ActionStep, later: readonly ActionStep[]): readon
 }
 
 /** The node of each such machine that is none of the hosts, as `--var` would give it. */
-export function aliasesIn({ steps }: Trial, hosts: readonly Host[]): Variables {
-  const known = new Set(hosts.flatMap(({ name, address }) => [name, address]));
+export function aliasesIn({ steps, uses }: Trial): Variables {
+  const known = new Set(uses.flatMap(({ name, isKnown }) => (isKnown ? name : [])));
   const drained = new Set<string>();
   const aliases = new Map<string, string>();
   const actions = actionsOf(steps);
@@ -27,7 +26,7 @@ export function aliasesIn({ steps }: Trial, hosts: readonly Host[]): Variables {
     const [machine, ...others] = drained.size === 1 ? stoppedMachines(step, actions.slice(index)) : [];
     const [node] = drained;
     const isUnknown = machine !== undefined && others.length === 0 && !known.has(machine) && !aliases.has(machine);
-    if (isUnknown && known.has(node)) aliases.set(machine, node!);
+    if (isUnknown && known.has(node!)) aliases.set(machine, node!);
   }
   return aliases;
 }

@@ -1,31 +1,37 @@
 /** Makes up a typical cluster for a runbook that has none. See docs/reference/assumed-cluster.md. */
 import { ASSUMED, type AssumedCluster, namesInventedObject } from '../../../model/assumed-cluster.js';
 import { uniqueBy } from '../../../model/collections.js';
+import type { Inventory } from '../../../model/inventory.js';
 import { list, plural } from '../../../model/list.js';
 import { actionsOf, everyStep } from '../../../model/plan.js';
+import { everyPart, type Part } from '../../../model/procedure.js';
 import { escapeRegex } from '../../../model/regex.js';
 import type { Parsed } from '../../read/fragment.js';
+import { joinFragments } from '../../read/join/join.js';
 import { parseInput } from '../../read/parse.js';
+import { roleInHostName } from '../../runbooks/host-roles.js';
+import { procedureOf } from '../../runbooks/interpret.js';
 import type { Runbook } from '../../runbooks/open.js';
 import type { HostRole } from '../../runbooks/runbook.js';
+import { readFile } from '../documents.js';
 import { aliasesIn } from './aliases.js';
 import { inventoryDocument } from './document.js';
-import { type Affixes, affixesIn, hostsIn, withShownRole } from './hosts.js';
+import { type Affixes, affixesIn, hostsIn } from './hosts.js';
+import { takesNodesDown } from './node-downtime.js';
 import { type Host, hostsWithRole, isNode, type NamedWorkload, type Outline } from './outline.js';
 import { OWN_HOST } from './own-host.js';
 import { platformIn, vendorIn } from './products.js';
+import { hostsInProse } from './prose-hosts.js';
 import { readOnDraft, type Trial, type Upgrade } from './trial.js';
-import { nodeVariables, type Variables } from './variables.js';
+import { confirmed, nodesFor, type OpenVariables, openVariables, type Variables } from './variables.js';
 import { currentVersions, versionsBefore, versionsWithOldFlags } from './versions.js';
 
 /** The least for a highly available cluster (https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/). */
 const TYPICAL_SIZE = 3;
 /** Enough workers to tell a large batch from one of all workers. The project's own choice. */
 const LARGE_SIZE = 12;
-/** A host that is known may lead the runbook to further ones. The project's own limit. */
-const MAX_TRIALS = 4;
 
-/** What the trials so far have shown. */
+/** What the runbook has shown so far. */
 interface Clues {
   readonly text: string;
   readonly hosts: readonly Host[];
@@ -57,6 +63,10 @@ function withInventedHosts(role: HostRole, size: number, found: Clues): Host[] {
   return [...named, ...invented];
 }
 
+/** An invented server of a draft may since have given way to a named one. */
+const isServer = (name: string, { hosts }: Clues): boolean =>
+  hostsWithRole(hosts, 'control-plane').some((host) => host.name === name) || (namesInventedObject(name) && name.includes('control-plane'));
+
 /**
  * A runbook that goes on to upgrade the workers has upgraded the whole control plane, so no node is invented beside those that it upgrades.
  * Otherwise its workers would seem to be newer than an API server.
@@ -65,7 +75,7 @@ function serversOf(found: Clues): Host[] {
   const servers = withInventedHosts('control-plane', TYPICAL_SIZE, found);
   const upgraded = new Set(found.upgrades.flatMap(({ hosts }) => hosts));
   const upgradedServers = servers.filter(({ name }) => upgraded.has(name));
-  const upgradesWorkers = upgraded.size > upgradedServers.length;
+  const upgradesWorkers = upgraded.values().some((name) => !isServer(name, found));
   if (upgradedServers.length === 0 || !upgradesWorkers) return servers;
   return servers.filter((server) => upgradedServers.includes(server) || found.hosts.includes(server));
 }
@@ -75,8 +85,7 @@ function outlineOf(found: Clues): Outline {
   const platform = platformIn(text);
   const servers = platform?.isManaged ? [] : serversOf(found);
   const others = found.hosts.filter((host) => !isNode(host));
-  const isOnServer = (name: string): boolean => servers.some((server) => server.name === name);
-  const upgradesControlPlane = upgrades.some(({ hosts }) => hosts.length === 0 || hosts.some(isOnServer));
+  const upgradesControlPlane = upgrades.some(({ hosts }) => hosts.length === 0 || hosts.some((name) => isServer(name, found)));
   const targets = upgrades.flatMap(({ to }) => to ?? []);
   const versions =
     targets.length > 0 ? versionsBefore(targets, upgradesControlPlane) : found.hasOldFlags ? versionsWithOldFlags() : currentVersions();
@@ -156,58 +165,80 @@ interface Reading {
   readonly trial: Trial;
 }
 
-const documentOf = (found: Clues): string => JSON.stringify(inventoryDocument(outlineOf(found)));
+const clusterOf = (parsed: Parsed, outline: Outline): Inventory =>
+  joinFragments(readFile(inventoryFor(parsed, outline)).fragments).inventories[0]!;
 
-/** Reads the runbook again as long as that changes the cluster. */
-function settle(start: Clues, readFor: (found: Clues) => Trial): Reading {
-  let found = start;
-  for (let trials = 1; ; trials++) {
-    const trial = readFor(found);
+/** Reads a runbook once, on a draft. An installation on a host that turns out to be a node is an upgrade, which may show further nodes. */
+function tryOn(parsed: Parsed, runbook: Runbook, draft: Clues, known: readonly Host[] = draft.hosts): Reading {
+  const resolveFor = readOnDraft(parsed, runbook, clusterOf(parsed, outlineOf(draft)));
+  const invented = outlineOf(draft).hosts.filter(({ name }) => namesInventedObject(name));
+  function withFurtherHosts(found: Clues): Reading {
+    const outline = outlineOf(found);
+    const trial = resolveFor(clusterOf(parsed, { ...outline, hosts: uniqueBy([...invented, ...outline.hosts], ({ name }) => name) }));
     const next = withTrial(found, trial);
-    if (trials === MAX_TRIALS || documentOf(next) === documentOf(found)) return { found: next, trial };
-    found = next;
+    return next.hosts.length > found.hosts.length ? withFurtherHosts(next) : { found: next, trial };
   }
-}
-
-/** A runbook with batches of five is written for a cluster that can spare five workers. */
-function workersFor({ found, trial }: Reading, readFor: (found: Clues) => Trial): number {
-  const batch = largestBatch(largestBatch(trial) === TYPICAL_SIZE ? readFor({ ...found, workers: LARGE_SIZE }) : trial);
-  return batch < LARGE_SIZE ? Math.max(TYPICAL_SIZE, 2 * batch) : TYPICAL_SIZE;
+  return withFurtherHosts({ ...draft, hosts: known });
 }
 
 const cluesAtStart = ({ source }: Parsed): Clues => ({ text: source.text, hosts: [], workers: TYPICAL_SIZE, upgrades: [], workloads: [] });
 
-/** Reads a runbook once, on a cluster that has none of its hosts yet. That shows what it does, but not to which nodes. */
-export const firstTrial = (parsed: Parsed, runbook: Runbook): Trial =>
-  readOnDraft(parsed, runbook, inventoryFor(parsed, outlineOf(cluesAtStart(parsed))));
+/** Reads a runbook on a cluster that has none of its hosts yet. That shows what it does, but may leave out work on those hosts. */
+export const firstTrial = (parsed: Parsed, runbook: Runbook): Trial => tryOn(parsed, runbook, cluesAtStart(parsed)).trial;
+
+/** About a node that the draft lacks, a sentence is no step and a query has no answer, and Ansible's modules install no package on it. */
+function mayHaveMissedWork(trial: Trial, { names }: OpenVariables, { args, variables }: Runbook): boolean {
+  if (trial.isProse || trial.endsEarly || names.some((name) => name !== OWN_HOST)) return true;
+  const hasVersion = /(?<![\d.])1\.\d\d/.test([trial.text, ...args, ...variables.values()].join(' '));
+  return trial.listed !== undefined && (hasVersion || !takesNodesDown(trial));
+}
+
+/** The upgrades of the nodes that the variables had in a trial are those of the nodes that they get. */
+function movedUpgrades(upgrades: readonly Upgrade[], tried: Variables, filled: Variables): Upgrade[] {
+  const moved = (host: string): string[] =>
+    [...filled].find(([name]) => tried.get(name)!.split(',').includes(host))?.[1].split(',') ?? [host];
+  return upgrades.map(({ to, hosts }) => ({ to, hosts: hosts.flatMap(moved) }));
+}
+
+const mayLimitBatch = (part: Part): boolean =>
+  part.kind === 'job' || (part.kind === 'each' && part.atOnce === 'some') || (part.kind === 'step' && part.effect === 'unread');
+
+/** A runbook with batches of five is written for a cluster that can spare five workers. */
+function workersFor({ found, trial }: Reading, parts: readonly Part[], readFor: (draft: Clues) => Reading): number {
+  const takesAll = largestBatch(trial) === TYPICAL_SIZE;
+  if (takesAll && parts.length > 0 && !everyPart(parts).some(mayLimitBatch)) return TYPICAL_SIZE;
+  const batch = largestBatch(takesAll ? readFor({ ...found, workers: found.hosts.length + LARGE_SIZE }).trial : trial);
+  return batch < LARGE_SIZE ? Math.max(TYPICAL_SIZE, 2 * batch) : TYPICAL_SIZE;
+}
 
 export function assumeCluster(parsed: Parsed, runbook: Runbook): Assumption {
-  const withGiven = (filled: Variables): Variables => new Map([...filled, ...runbook.variables]);
-  const readerWith = (filled: Variables) => (found: Clues) =>
-    readOnDraft(parsed, { ...runbook, variables: withGiven(filled) }, inventoryFor(parsed, outlineOf(found)));
+  const parts = procedureOf(parsed.source, runbook)?.parts ?? [];
+  const openIn = ({ trial }: Reading): OpenVariables => openVariables(trial, parts, runbook.variables);
+  const fill = (open: OpenVariables | undefined, found: Clues): Variables => (open ? nodesFor(open, outlineOf(found).hosts) : new Map());
+  const tryWith = (filled: Variables, draft: Clues, known?: readonly Host[]): Reading =>
+    tryOn(parsed, { ...runbook, variables: new Map([...filled, ...runbook.variables]) }, draft, known);
 
-  const first = settle(cluesAtStart(parsed), readerWith(new Map()));
-  const lacksValues = first.trial.findings.some(({ asks = [] }) => asks.length > 0);
-  const asking = lacksValues ? readOnDraft(parsed, runbook, inventoryFor(parsed, outlineOf(first.found)), false) : first.trial;
-  const variablesFor = (found: Clues): Variables => {
-    const nodes = nodeVariables(asking, outlineOf(found).hosts, (filled) => readerWith(filled)(found));
-    return new Map([...nodes].filter(([name]) => !runbook.variables.has(name)));
-  };
-  let filled = variablesFor(first.found);
-  let last = filled.size > 0 ? settle(first.found, readerWith(filled)) : first;
-  const hosts = last.found.hosts.map((host) => (host.name === filled.get(OWN_HOST) ? withShownRole(host, last.trial) : host));
-  if (hosts.some((host) => !last.found.hosts.includes(host))) last = settle({ ...last.found, hosts }, readerWith(filled));
-  // The hosts that show only now take the places of invented ones.
-  if (last.found.hosts.length > first.found.hosts.length) {
-    filled = variablesFor(last.found);
-    last = settle(last.found, readerWith(filled));
-  }
+  const mentioned = runbook.reader.isProse ? hostsInProse(parsed.source.text) : [];
+  const expected = mentioned.map((name): Host => ({ name, role: roleInHostName(name) ?? 'worker' }));
+  let last = tryOn(parsed, runbook, { ...cluesAtStart(parsed), hosts: expected }, []);
+  const lackedHosts = last.found.hosts.some(({ name }) => !mentioned.includes(name));
+  if (lackedHosts && mayHaveMissedWork(last.trial, openIn(last), runbook)) last = tryOn(parsed, runbook, last.found);
 
-  const found = { ...last.found, workers: workersFor(last, readerWith(filled)) };
+  const candidates = openIn(last);
+  const tried = fill(candidates, last.found);
+  // The work on the host that runs a script shows only now, and may correct a role that was guessed.
+  const known = last.found.hosts.filter(({ name }) => name !== candidates.ownNode);
+  const filledIn = tried.size > 0 ? tryWith(tried, last.found, known) : last;
+  const open = confirmed(candidates, tried, last.trial, filledIn.trial);
+  if (open) last = filledIn;
+
+  const workers = workersFor(last, parts, (draft) => tryWith(fill(open, draft), draft));
+  const filled = fill(open, { ...last.found, workers });
+  const found = { ...last.found, workers, upgrades: movedUpgrades(last.found.upgrades, tried, filled) };
   const outline = outlineOf(found);
   return {
     inventory: inventoryFor(parsed, outline),
-    variables: new Map([...aliasesIn(last.trial, outline.hosts), ...filled]),
+    variables: new Map([...aliasesIn(last.trial), ...filled]),
     description: descriptionOf(outline, found, filled),
     inventedVersion: inventedVersionOf(outline, found),
     trial: last.trial,

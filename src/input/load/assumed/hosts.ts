@@ -43,11 +43,11 @@ export const actsOnControlPlane = (use: HostUse): boolean => controlPlanePattern
 
 export const isNodeObject = ({ steps }: HostUse): boolean => steps.some(({ action }) => hasTrait(action, 'targetsNodeObject'));
 /** `remove` may be only the deletion of a Node object. */
-export const stops = ({ action, affects }: ActionStep): boolean =>
+const stops = ({ action, affects }: ActionStep): boolean =>
   action === 'run'
     ? affects?.nodes !== undefined
     : action !== 'remove' && (hasTrait(action, 'stopsHost') || hasTrait(action, 'restartsProcess'));
-const isStopped = ({ steps }: HostUse): boolean => steps.some(stops);
+export const isStopped = ({ steps }: HostUse): boolean => steps.some(stops);
 const isAwaited = ({ steps }: HostUse): boolean => steps.some(({ gates }) => gates.includes('node-ready'));
 
 const isRestarted = ({ commands }: HostUse): boolean => commands.some((text) => restartPattern().test(text));
@@ -158,13 +158,6 @@ export function hostsIn(trial: Trial): Host[] {
   const hasNodes = evident.some(isNode) || trial.uses.some(({ isKnown }) => isKnown);
   const hasOnlyNodes = platformIn(trial.text)?.commands?.nodeApi !== undefined;
   return (hasNodes && !hasOnlyNodes ? evident : find('worker')).slice(0, MAX_HOSTS);
-}
-
-/** The work on the host that runs a script shows only once that host is known, and may correct a role that was guessed. */
-export function withShownRole(host: Host, trial: Trial): Host {
-  const use = trial.uses.find(({ name }) => name === host.name);
-  const isGuessed = host.role === 'worker' && trial.listed?.find(({ name }) => name === host.name)?.role === undefined;
-  return use && isGuessed && roleOf(use, trial.text) === 'control-plane' ? { ...host, role: 'control-plane' } : host;
 }
 
 export interface Affixes {

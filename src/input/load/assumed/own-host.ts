@@ -1,32 +1,27 @@
 /** A script that works on its own host while it has one node drained runs on that node. */
-import { hasTrait } from '../../../model/actions.js';
-import { namesInventedObject } from '../../../model/assumed-cluster.js';
-import { roleInHostName } from '../../runbooks/host-roles.js';
-import { actsOnControlPlane, isNodeObject, stops } from './hosts.js';
-import type { HostUse, Trial } from './trial.js';
+import { cordons, everyPart, type Part, type StepPart, stepsIn } from '../../../model/procedure.js';
+import { unknownNames } from '../../../source/shell.js';
+import { isNodeObject, isStopped } from './hosts.js';
+import type { Trial } from './trial.js';
 
 export const OWN_HOST = 'HOSTNAME';
 
-export const asksForOwnHost = ({ findings }: Trial): boolean =>
-  findings.some(({ asks = [] }) => asks.some((ask) => ask.startsWith(`${OWN_HOST}=`)));
+const stopsOwnHost = ({ node, effect, alsoNeeds }: StepPart): boolean =>
+  node === undefined &&
+  (effect === 'change' ? alsoNeeds !== undefined : /^(?:reboot|shutdown|stop-|restart-|install-|unread)/.test(effect));
 
-/** The only Node object of a runbook. One that connects to that node runs elsewhere. */
-function soleNode({ uses }: Trial): string | undefined {
+function worksWhileCordoned(parts: readonly Part[]): boolean {
+  const steps = stepsIn(parts);
+  const start = steps.findIndex(cordons);
+  const end = steps.findLastIndex(({ effect }) => effect === 'uncordon');
+  const isInLoop = everyPart(parts).some((part) => part.kind === 'each' && part.nodes.includes(steps[start]?.node ?? ''));
+  return start >= 0 && !isInLoop && steps.slice(start, end > start ? end : undefined).some(stopsOwnHost);
+}
+
+/** The name of that node, or else the first of the `variables` for it. A script that connects to the node runs elsewhere. */
+export function ownNodeIn({ uses }: Trial, parts: readonly Part[], variables: readonly string[]): string | undefined {
   const [node, other] = uses.filter(isNodeObject);
-  return node && !other && node.commands.length === 0 && !node.steps.some(stops) ? node.name : undefined;
-}
-
-function worksWhileCordoned({ steps }: HostUse): boolean {
-  const start = steps.findIndex(({ action }) => hasTrait(action, 'cordons'));
-  const end = steps.findLastIndex(({ action }) => hasTrait(action, 'clearsCordon'));
-  return start >= 0 && steps.slice(start, end > start ? end : undefined).some(stops);
-}
-
-/** What the runbook does with its own node, if it has one. `readOn` reads it as if it ran on a node. */
-export function ownNodeIn(trial: Trial, readOn: (node: string) => Trial): HostUse | undefined {
-  const node = soleNode(trial);
-  const use = node === undefined ? undefined : readOn(node).uses.find(({ name }) => name === node);
-  if (!use || !worksWhileCordoned(use)) return undefined;
-  const isNamedWorker = !namesInventedObject(use.name) && roleInHostName(use.name) === 'worker';
-  return isNamedWorker && actsOnControlPlane(use) ? undefined : use;
+  if (other || !worksWhileCordoned(parts)) return undefined;
+  if (node) return node.commands.length > 0 || isStopped(node) ? undefined : node.name;
+  return uses.some(({ name }) => unknownNames(name).some((host) => variables.includes(host))) ? undefined : variables[0];
 }

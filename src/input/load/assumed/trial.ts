@@ -5,14 +5,12 @@ import type { Inventory } from '../../../model/inventory.js';
 import { machinesOf } from '../../../model/machines.js';
 import { type ActionStep, actionsOf, type Step } from '../../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
-import { joinFragments } from '../../read/join/join.js';
 import { withSetupToolUpgrades } from '../../runbooks/commands/resolve/package-upgrades.js';
 import { resolveCommands } from '../../runbooks/commands/resolve/resolve.js';
 import { pendingPlan, expandRunbooks } from '../../runbooks/expand.js';
 import { resolveHost } from '../../runbooks/hosts.js';
 import type { Runbook } from '../../runbooks/open.js';
 import type { Invocation, ListedHost } from '../../runbooks/runbook.js';
-import { readFile } from '../documents.js';
 import { hostsInProse } from './prose-hosts.js';
 
 /** What a runbook does with one name. */
@@ -38,6 +36,7 @@ export interface Trial {
   readonly isProse: boolean;
   /** False if the runbook is invalid. */
   readonly isRead: boolean;
+  readonly endsEarly: boolean;
   readonly steps: readonly Step[];
   /** Those of other branches and of recoveries. */
   readonly otherSteps: readonly Step[];
@@ -82,42 +81,46 @@ function usesIn(steps: readonly Step[], invocations: readonly Invocation[], inve
   }));
 }
 
-export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Parsed, skipsHiddenVariables = true): Trial {
-  const inventory = joinFragments(readFile(draft).fragments).inventories[0]!;
+/** What a command does depends on whether its host is a node, so the one reading can be resolved for other clusters than the draft. */
+export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Inventory): (cluster: Inventory) => Trial {
   const inventories = new Map<string, readonly ListedHost[]>();
+  const included: Runbook['included'] = new Map();
   const own: Runbook = {
     ...runbook,
     isTrial: true,
-    skipsHiddenVariables,
-    included: new Map(),
+    included,
     aliases: new Map(),
     listHosts: (file, hosts) => inventories.set(file, hosts),
   };
-  const pending = { plan: pendingPlan(parsed).plans[0]!, inventory };
+  const pending = { plan: pendingPlan(parsed).plans[0]!, inventory: draft };
   const { pairs, findings } = expandRunbooks([pending], [{ ...parsed, runbook: own }]);
   const [pair] = pairs;
-  const plan = pair && resolveCommands(pair.plan, inventory);
-  const steps = plan?.steps ?? [];
-  const upgrades = plan ? upgradesIn(withSetupToolUpgrades(plan, inventory).steps) : [];
   const isProse = runbook.reader.isProse === true;
-  const ofPlan = usesIn(steps, pair?.source?.invocations ?? [], inventory, isProse ? hostsInProse(parsed.source.text) : []);
-  const otherPaths = (pair?.recoveries ?? []).map((other) => ({ ...other, plan: resolveCommands(other.plan, inventory) }));
-  const ofOtherPaths = otherPaths.flatMap((other) => usesIn(other.plan.steps, other.source.invocations, inventory, []));
-  const otherSteps = otherPaths.flatMap((other) => other.plan.steps);
-  const uses = uniqueBy([...ofPlan, ...ofOtherPaths], ({ name }) => name);
+  const endsEarly = pair?.plan.endsEarly === true;
   const [listedIn, listed] = [...inventories][0] ?? [];
-  const text = [parsed, ...own.included.values()].map(({ source }) => source.text).join('\n');
-  return {
-    text,
-    included: own.included,
-    isProse,
-    isRead: pair !== undefined,
-    steps,
-    otherSteps,
-    findings,
-    uses,
-    upgrades,
-    listedIn,
-    listed,
+  const text = [parsed, ...included.values()].map(({ source }) => source.text).join('\n');
+  return (cluster) => {
+    const plan = pair && resolveCommands(pair.plan, cluster);
+    const steps = plan?.steps ?? [];
+    const upgrades = plan ? upgradesIn(withSetupToolUpgrades(plan, cluster).steps) : [];
+    const ofPlan = usesIn(steps, pair?.source?.invocations ?? [], cluster, isProse ? hostsInProse(parsed.source.text) : []);
+    const otherPaths = (pair?.recoveries ?? []).map((other) => ({ ...other, plan: resolveCommands(other.plan, cluster) }));
+    const ofOtherPaths = otherPaths.flatMap((other) => usesIn(other.plan.steps, other.source.invocations, cluster, []));
+    const otherSteps = otherPaths.flatMap((other) => other.plan.steps);
+    const uses = uniqueBy([...ofPlan, ...ofOtherPaths], ({ name }) => name);
+    return {
+      text,
+      included,
+      isProse,
+      isRead: pair !== undefined,
+      endsEarly,
+      steps,
+      otherSteps,
+      findings,
+      uses,
+      upgrades,
+      listedIn,
+      listed,
+    };
   };
 }
