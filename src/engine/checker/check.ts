@@ -4,7 +4,7 @@ import { type Place, placeKey } from '../../model/place.js';
 import { cordons, type NodeRef, type Procedure, type StepPart, stepsIn } from '../../model/procedure.js';
 import { unlessThrows } from '../../model/values.js';
 import { afterCheck, afterOtherCheck, afterPause, afterStep, type NodeState, stopsPods, withoutOpenCheck } from './lifecycle.js';
-import { keyOfNodes, keysOfNodes, type Nodes, numberOf, targetsIn, withNode } from './nodes.js';
+import { finishedIn, keyOfNodes, keysOfNodes, type Nodes, numberOf, targetsIn, withNode } from './nodes.js';
 import type { Observer, PropertyCheck, Visit } from './observer.js';
 import type { Outcome } from './outcomes.js';
 import { type Event, followPaths, TooManyPaths } from './paths.js';
@@ -64,6 +64,7 @@ function follow(procedure: Procedure, observers: readonly Observer[], isSample: 
   const { parts } = procedure;
   const work = workIn(parts);
   const targetsOf = targetsIn(parts);
+  const isFinished = finishedIn(parts);
   const unexplained = new Set<StepPart>();
 
   function after(nodes: State, event: Event, values: Values): State {
@@ -90,7 +91,10 @@ function follow(procedure: Procedure, observers: readonly Observer[], isSample: 
         if (!scope.job) return part.effect === 'uncordon' ? undefined : node.job;
         return isWork || part.disrupts || part.effect === 'drain' ? scope.job : node.job;
       };
-      const left = changing(nodes, others, leftBehind);
+      const takesServing = targets.every((name) => !nodes.get(name)?.drain);
+      const isOver = (node: NodeState, name: NodeRef): boolean =>
+        takesServing && !node.job && node.work !== undefined && isFinished(name, part);
+      const left = changing(nodes, others, (node, name) => (isOver(node, name) ? {} : leftBehind(node)));
       return changing(left, targets, (node) => ({ ...afterStep(node, part, hasFailed, isWork), job: jobOf(node) }));
     }
 

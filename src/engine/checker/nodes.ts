@@ -86,3 +86,13 @@ export function targetsIn(procedure: readonly Part[]): Targets {
     return part.node === undefined && isUnknown(part) ? all : [own];
   };
 }
+
+/** Whether no step from this one on names a resolved node. Its state can then be dropped, so that the states stay small. */
+export function finishedIn(procedure: readonly Part[]): (node: NodeRef, step: StepPart) => boolean {
+  const steps = stepsIn(procedure);
+  const positions = new Map(steps.map((step, index) => [step, index]));
+  const lastUses = new Map(steps.flatMap(({ nodes = [] }, index) => nodes.map((node) => [node, index] as const)));
+  // Such a step is for all nodes that are cordoned.
+  const lastForAll = steps.findLastIndex(({ effect, nodes }) => !nodes && (effect === 'uncordon' || effect === 'retire'));
+  return (node, step) => Math.max(lastUses.get(node) ?? Infinity, lastForAll) < positions.get(step)!;
+}

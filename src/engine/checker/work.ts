@@ -4,7 +4,7 @@
  */
 import { append } from '../../model/collections.js';
 import { type CheckPart, cordons, type NodeEffect, type Part, type StepPart } from '../../model/procedure.js';
-import { cordonedRefs, keyOfNodes, keysOfNodes, type Nodes, targetsIn, withNode } from './nodes.js';
+import { cordonedRefs, finishedIn, keyOfNodes, keysOfNodes, type Nodes, targetsIn, withNode } from './nodes.js';
 import { type Event, followPaths } from './paths.js';
 
 const KNOWN_WORK: ReadonlySet<NodeEffect> = new Set([
@@ -52,6 +52,7 @@ const mayBeQuestion = (part: StepPart | CheckPart): boolean => (part.kind === 's
 export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
   const targetsOf = targetsIn(parts);
   const named = cordonedRefs(parts);
+  const isFinished = finishedIn(parts);
   const work = new Set<StepPart>();
   const candidates = new Map<StepPart, StepPart[]>();
 
@@ -89,21 +90,27 @@ export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
     return node.cordon ? node : {};
   }
 
+  /** A node that stays cordoned has missed any likelier work on other paths. */
+  function noteLast({ cordon, likeliest }: Search): void {
+    if (cordon && likeliest && CHANGES.has(likeliest.effect)) work.add(likeliest);
+  }
+
   function after(nodes: Nodes<Search>, event: Event): Nodes<Search> {
     const change = (names: readonly string[], changed: (node: Search) => Search): Nodes<Search> =>
       names.reduce((all, name) => withNode(all, name, changed(all.get(name) ?? {})), nodes);
     const all = [...nodes.keys()];
     if (event.kind === 'pause') return change(all, (node) => (node.likeliest ? { ...node, hasPaused: true } : node));
-    // A node that stays cordoned has missed any likelier work on other paths.
-    for (const { cordon, likeliest } of event.kind === 'end' ? nodes.values() : [])
-      if (cordon && likeliest && CHANGES.has(likeliest.effect)) work.add(likeliest);
+    if (event.kind === 'end') for (const node of nodes.values()) noteLast(node);
     if (event.kind !== 'step' && event.kind !== 'check') return nodes;
     const cordoned = all.filter((name) => nodes.get(name)!.cordon);
     const targets = targetsOf(event.part, event.scope, cordoned, all);
     if (event.kind === 'check') return change(targets, (node) => afterCheck(node, event.part));
-    const serving = cordons(event.part) ? all.filter((name) => !cordoned.includes(name) && !targets.includes(name)) : [];
-    const changed = change(targets, (node) => afterStep(node, event.part));
-    return serving.reduce((rest, name) => withNode(rest, name, {}), changed);
+    const { part } = event;
+    const isDone = (name: string): boolean => !targets.includes(name) && (!cordoned.includes(name) || isFinished(name, part));
+    const done = cordons(part) ? all.filter(isDone) : [];
+    for (const name of done) noteLast(nodes.get(name)!);
+    const changed = change(targets, (node) => afterStep(node, part));
+    return done.reduce((rest, name) => withNode(rest, name, {}), changed);
   }
 
   followPaths<Nodes<Search>>(parts, {
