@@ -189,6 +189,10 @@ function runGroup(session: Session, instructions: readonly Instruction[], all: r
   }
   // "Upgrade the worker node" means each worker, unless the text is already about one of them.
   const continuesNode = scope !== undefined && scope.nodes.length > 1 && session.latest?.every((node) => scope.nodes.includes(node));
+  // The node of an earlier section is not that of a section for another role.
+  const hasRole = (node: string): boolean => scope?.kind === 'any' && (scope.peers ?? scope.nodes).includes(node);
+  const meant = session.latest?.some(hasRole) === false && scope ? nodesIn(session, instructions).find(hasRole) : undefined;
+  if (meant !== undefined) session.latest = [meant];
   if (!scope?.nodes.length || (scope.kind === 'any' && (continuesNode || nodesIn(session, instructions).length > 0)))
     return runOnce(session, instructions, (instruction) => runUnscoped(session, all, instruction));
   if (scope.original || scope.nodes.length < 2) return runLoop(session, instructions, scope);

@@ -12,17 +12,19 @@ const LOOKAHEAD = 50;
 
 /** The node that an instruction starts to upgrade, if that is not the node of the step before it. */
 function nextUpgradedNode(session: Session, instructions: readonly Instruction[], index: number): string | undefined {
-  const { inventory, latest, upgraded } = session;
+  const { inventory, latest, upgraded, cordoned } = session;
   const { text, host } = instructions[index]!;
   if (host !== undefined || session.login !== undefined || !PREPARES.test(text)) return undefined;
-  if (latest?.some((node) => !upgraded.has(node))) return undefined;
   const following = instructions
     .slice(index, index + LOOKAHEAD)
     .map((instruction) => instruction.text)
     .join('\n');
   const [drained] = namedTarget(DRAINS.exec(following)?.[0] ?? '', inventory)?.nodes ?? [];
   const { nodes: controlPlane } = targetOf('control plane', inventory)!;
-  if (UPGRADES.exec(following)?.[1] === 'apply') return drained !== undefined && controlPlane.includes(drained) ? drained : controlPlane[0];
+  const applies = UPGRADES.exec(following)?.[1] === 'apply';
+  const mayBeMeant = (node: string): boolean => !applies || controlPlane.includes(node) || cordoned.has(node);
+  if (latest?.some((node) => !upgraded.has(node) && mayBeMeant(node))) return undefined;
+  if (applies) return drained !== undefined && controlPlane.includes(drained) ? drained : controlPlane[0];
   return drained !== undefined && !upgraded.has(drained) ? drained : undefined;
 }
 

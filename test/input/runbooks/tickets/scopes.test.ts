@@ -9,6 +9,7 @@ const CYCLE = fence('kubectl drain <node>\nssh <node> reboot\nkubectl uncordon <
 const APPLY = 'kubeadm upgrade apply v1.34.3';
 const FIRST = `# Plan\n## First control plane node${fence(`${APPLY}\nsystemctl restart kubelet`)}`;
 const FIRST_STEPS = `${APPLY} cp-1; restart kubelet cp-1`;
+const EARLIER = `# Notes\n## Draining${fence('kubectl drain worker-1\nkubectl uncordon worker-1')}\n`;
 const FURTHER = `by 1 (${APPLY}; restart kubelet)`;
 const talos = (...nodes) => nodes.map((node) => `talosctl upgrade -n ${node}`).join('; ');
 const ONE = { NODE: 'worker-1' };
@@ -39,6 +40,14 @@ const CASES = {
       { VERSION: 'v1.34.3' },
     ]),
     ['`kubectl drain worker-1` : this moves the pods.', 'drain w1'],
+  ],
+  'the node of an earlier section': [
+    [`${EARLIER}## Upgrade${fence(APPLY)}`, `drain w1; uncordon w1; ${APPLY} cp-1`],
+    [`${fence('kubectl drain worker-1')}${fence(APPLY)}`, `drain w1; ${APPLY} w1`],
+    [
+      `${EARLIER}## Master node${fence('systemctl restart containerd\n# Drain the master node\nkubectl drain cp-2\nreboot')}`,
+      'drain w1; uncordon w1; restart containerd cp-2; drain cp-2; reboot cp-2',
+    ],
   ],
   comments: [
     [fence('# Masters, two at a time\nreboot\n# 2. Reboot the workers\nreboot'), `${MASTERS} by 2 (reboot); ${WORKERS} by 1 (reboot)`],
