@@ -128,7 +128,9 @@ export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean,
     case 'drain': {
       const drain = hasFailed && node.drain !== 'done' ? 'failed' : 'done';
       const cleared = { unread: undefined, unreadCheck: undefined, uncordon: undefined, undrainedStop: undefined };
-      const earlier = node.drain ? {} : { undrainedWork: node.undrainedStop ?? node.work, work: undefined };
+      // A step that is not followed may have moved pods ahead of the drain.
+      const work = node.work?.effect === 'unread' ? undefined : node.work;
+      const earlier = node.drain ? {} : { undrainedWork: node.undrainedStop ?? work, work: undefined };
       return { ...node, ...cleared, ...earlier, cordon: step, drain, hasFailed: hasFailed || undefined };
     }
     case 'evict':

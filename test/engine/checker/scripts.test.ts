@@ -23,6 +23,10 @@ const CASES: Record<string, [script: string, outcomes: string[], args?: string[]
     loop(['if [ "$FAST" = 1 ]; then', `${DRAIN} --force || true`, 'else', `${DRAIN} || true`, 'fi', ...REST]),
     ['drain-ignored@4', 'drain-ignored@6'],
   ],
+  'pods that are moved between a cordon and its drain': [
+    loop(['kubectl cordon "$n"', '# premortem: { action: surge, pods: shop/web, nodes: ["$n"] }', './surge.sh "$n"', DRAIN, UNCORDON]),
+    [],
+  ],
   'a host that stops after its node is drained and deleted': [loop([DRAIN, 'kubectl delete node "$n"', 'ssh "$n" poweroff']), []],
   'work on an address after an early uncordon': [
     ['set -e; n=$1', DRAIN, UNCORDON, 'ssh "$2" sudo reboot'].join('\n'),
