@@ -175,15 +175,17 @@ function neededServers(visit: Visit): Need[] {
   const { inventory, work } = visit;
   const { to } = work.step;
   const facts = to === undefined ? [ANY_VERSION] : [upgradeTo(to), UNKNOWN_VERSION];
-  const servers = serversOf(inventory);
-  if (servers.length === 0) return [{ facts, ifLate: 'kubelet-before-server' }];
   const mustPrecede = (node: string): boolean => !isOfServers(visit) || work.nodes.includes(node);
-  return servers.map((node) => ({
+  const needOn = (node: string): Need => ({
     facts,
     node,
     ...(mustPrecede(node) && { ifLate: 'kubelet-before-server' }),
     ...(to !== undefined && { ifMissing: 'server-omitted' }),
-  }));
+  });
+  const servers = serversOf(inventory);
+  // An upgrade that names no version follows the one that does, on whichever node that runs.
+  const first: Need = { facts: to === undefined || servers.length === 0 ? facts : [upgradeTo(to)], ifLate: 'kubelet-before-server' };
+  return [...servers.map(needOn), first];
 }
 
 export const upgradeRelations: Relations = (visit, nodes) => {
