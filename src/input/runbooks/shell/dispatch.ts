@@ -138,8 +138,6 @@ function withGivenOutput(state: State, command: SimpleCommand): SimpleCommand {
   return { ...command, words: command.words.map((word) => givenOutput(state, word) ?? word) };
 }
 
-const OLD_KUBECONFIG = /^--config(?==|$)/;
-
 /** Other ways in which scripts name a known program. The words with the usual name of their program. Undefined if they have it already. */
 function withUsualName(state: State, { words }: SimpleCommand): string[] | undefined {
   const [name = '', ...args] = words;
@@ -147,8 +145,8 @@ function withUsualName(state: State, { words }: SimpleCommand): string[] | undef
   if (name.endsWith('.exe') && isKnownProgram(programOf({ words }))) return [programOf({ words }), ...args];
   if (name === 'mosh') return ['ssh', ...args];
   // The name of `--kubeconfig` in OpenShift 3.
-  if (name === 'oc' && args.some((arg) => OLD_KUBECONFIG.test(arg)))
-    return words.map((word) => word.replace(OLD_KUBECONFIG, '--kubeconfig'));
+  const option = name === 'oc' ? words.findIndex((word) => /^--config(?:=|$)/.test(word)) : -1;
+  if (option > 0) return words.with(option, words[option]!.replace('--', '--kube'));
   // A prompt that was copied with the command.
   if (name === '$' && state.session.scripts.size > 0) return args;
   const isAlias = /^(?:k|kc|kb|kube)$/.test(name) || /^\uFDD0(?:K|KC|KUBE\w*)\uFDD1$/i.test(name);

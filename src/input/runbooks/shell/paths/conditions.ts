@@ -43,13 +43,11 @@ function knownValuesOf(state: State, name: string): readonly string[] | undefine
   return values?.some(mayBeEmpty) ? undefined : values;
 }
 
-const runWith =
-  (name: string, value: string, run: Run): Run =>
-  (arm) => {
-    if (name === STATUS) arm.status = Number(value);
-    else arm.variables.set(name, value);
-    return run(arm);
-  };
+function runWith(state: State, name: string, value: string, run: Run): Status {
+  if (name === STATUS) state.status = Number(value);
+  else state.variables.set(name, value);
+  return run(state);
+}
 
 /** More variables stay unknown in one command. The project's own limit. */
 const MAX_BOUND = 3;
@@ -60,7 +58,7 @@ export function forEachValue(state: State, text: string, run: Run, left = MAX_BO
   if (name === undefined) return run(state);
   const isChoice = consult(state, [name]);
   const next: Run = (arm) => forEachValue(arm, text, run, left - 1);
-  const ways = knownValuesOf(state, name)!.map((value) => ({ values: [value], run: runWith(name, value, next) }));
+  const ways = knownValuesOf(state, name)!.map((value) => ({ values: [value], run: (arm: State) => runWith(arm, name, value, next) }));
   return branch(state, { on: name, isChoice }, !isChoice, ways);
 }
 
@@ -133,7 +131,7 @@ export function forEachExitCode(state: State, { word, items }: Syntax.Case, run:
   const name = namesIn(textOf(state, word)).find((one) => holdsFailure(state, one));
   const codes = items.flatMap(({ pattern }) => pattern.map(({ value }) => value).find((value) => Number(value) > 1) ?? []);
   if (name === undefined || codes.length === 0) return run(state);
-  const ways = [FAILURE, ...codes].map((code) => ({ run: runWith(name, code, run) }));
+  const ways = [FAILURE, ...codes].map((code) => ({ run: (arm: State) => runWith(arm, name, code, run) }));
   return branch(state, {}, true, ways);
 }
 

@@ -195,11 +195,10 @@ function readList(state: State, loop: Loop, seen: Survey): void {
   }
   forgetChanges(state, seen);
   if (isOverNodes) {
-    const { selections } = notesOf(state);
-    const { length } = selections;
+    const { length } = notesOf(state).selections;
     const body = readAnyIteration(state, loop);
     const each = eachOf(state, loop, body, nodesOf(state, loop, body, seen));
-    return emit(state, ...withSelections(state, each, selections.slice(length), seen.assigned));
+    return emit(state, ...withSelections(state, each, notesOf(state).selections.slice(length), seen.assigned));
   }
   inList(state, (label) => {
     const mayEnd: Part = { kind: 'branch', arms: [{ parts: [] }, { parts: [{ kind: 'jump', label }] }] };

@@ -4,7 +4,7 @@ import { callFunction } from '../calls.js';
 import type { State, Status } from '../state.js';
 import { hasOpenEnd, shifted } from './arguments.js';
 import { branch } from './joins.js';
-import { emit, notesOf, setStatus } from './recording.js';
+import { notesOf } from './recording.js';
 
 /** The words with which a script may call a function itself, also through a wrapper or a trap. */
 function calledNames({ script, session }: State): ReadonlySet<string> {
@@ -39,10 +39,6 @@ export function followSubcommand(state: State, { words }: SimpleCommand): { stat
     run: (arm: State): Status => callFunction(arm, arm.functions.get(name)!, args),
   }));
   if (ways.length === 0) return undefined;
-  const notFound = (arm: State): Status => {
-    emit(arm, setStatus(1));
-    return 1;
-  };
   const on = subject.replace('arguments_', 'argument_');
-  return { status: branch(state, { on, isChoice: true }, false, [...ways, { run: notFound }]) };
+  return { status: branch(state, { on, isChoice: true }, false, ways) };
 }
