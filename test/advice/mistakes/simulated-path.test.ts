@@ -64,4 +64,26 @@ test('a recipe that upgrades kubelets in a loop needs a check, as a script does'
   assert.equal(rulesWith('sleep 60', READY), []);
 });
 
+test('an uncordon is too early for a kubelet that is only installed, for an address, and although another drain follows', () => {
+  const idle = [drain('worker-1'), 'kubectl uncordon worker-1'];
+  const early = ['plan/uncordoned-too-early'];
+  assert.equal(mistakesIn(page([...idle, 'ssh worker-1 sudo apt-get install -y kubelet=1.35.2-1.1'])), early);
+  assert.equal(mistakesIn(page([...idle, 'ssh 10.0.0.21 sudo reboot'])), early);
+  assert.equal(mistakesIn(page([...idle, 'ssh worker-1 sudo systemctl restart kubelet', ...idle])), early);
+});
+
+test('a teardown of every node is no maintenance, but that of some nodes is', () => {
+  const wiping = (hosts: string) => ({
+    'plan.yml': [
+      `- { hosts: ${hosts}, tasks: [{ shell: 'systemctl disable --now kubelet; rm -rf /etc/kubernetes' }] }`,
+      '- { hosts: all, tasks: [{ reboot: {} }] }',
+      '',
+    ].join('\n'),
+    'inventory.ini': '[masters]\ncp-1\ncp-2\ncp-3\n[workers]\nworker-1\nworker-2\nworker-3\n',
+  });
+  assert.equal(mistakesIn(wiping('all')), []);
+  assert.is(lintAlone(wiping('all')).status, 1);
+  assert.ok(mistakesIn(wiping('worker-1')).includes('plan/too-many-at-once'));
+});
+
 test.run();

@@ -50,6 +50,6 @@ const takesPods = ({ step }: Turn): boolean => hasTrait(step.action, 'hostReturn
 export const describeEarlyUncordon: Describe = (visit, { outcome, other }) => {
   const { work } = visit;
   const { stretch } = stretchFrom(visit, work, (later) => later.step.action === 'drain' || isOnOtherNodes(later, work));
-  const isLast = takesPods(work) ? stretch.findLast(takesPods) === work : work.step.action === 'restart' && !outcome.undecidedAt;
+  const isLast = takesPods(work) ? stretch.findLast(takesPods) === work : outcome.step.effect !== 'unknown' && !outcome.undecidedAt;
   return isLast && !other!.step.unwritten && loopOf(other!) === loopOf(work) ? tooEarly(other!, visit) : undefined;
 };

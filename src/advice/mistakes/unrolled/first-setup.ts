@@ -1,7 +1,8 @@
-/** Tells the installation of a new cluster or node from maintenance. Only a snapshot shows whether the hosts are nodes already. */
+/** Tells the installation of a new cluster or node, and a teardown, from maintenance. Only a snapshot shows whether the hosts are nodes already. */
 import { hasTrait } from '../../../model/actions.js';
 import { callsOf } from '../../../model/effects.js';
-import { memoize } from '../../../model/memoize.js';
+import type { Inventory } from '../../../model/inventory.js';
+import { memoize, memoizePerKey } from '../../../model/memoize.js';
 import { samePlace } from '../../../model/place.js';
 import type { UnrolledPlan, Turn } from './turns.js';
 
@@ -23,4 +24,26 @@ export function isFirstSetup({ inventory, turns, turnsOn }: UnrolledPlan, work: 
   const [founding] = inventory.assumed ? foundingOf(turns) : [];
   if (!founding || work.index >= founding.index) return false;
   return founding.nodes.some((node) => turnsOn(node).some(({ step }) => samePlace(step.at, work.step.at)));
+}
+
+const KUBELET_FOLDERS = /^\/(?:etc\/kubernetes|var\/lib\/kubelet)\/?\*?$/;
+
+const deletesKubelet = ({ step }: Turn): boolean =>
+  callsOf(step).some(({ footprint }) => footprint?.deletes?.some((path) => KUBELET_FOLDERS.test(path)));
+
+const bringsBack = ({ step: { action, component, operation } }: Turn): boolean =>
+  action === 'add' || action === 'uncordon' || action === 'restore' || (component === 'kubelet' && operation !== 'stop');
+
+/** The first turn that deletes the files of a kubelet. Empty unless the plan does that on every node, and brings none back. */
+const teardownOf = memoizePerKey((turns: readonly Turn[], inventory: Inventory): Turn[] => {
+  const deletions = turns.filter(deletesKubelet);
+  const wiped = new Set(deletions.flatMap(({ nodes }) => nodes));
+  const isWhole = deletions.length > 0 && inventory.nodes.every(({ name }) => wiped.has(name));
+  return isWhole && !turns.slice(deletions[0]!.index).some(bringsBack) ? [deletions[0]!] : [];
+});
+
+/** No cluster is left that later steps could protect. The deletions themselves stay questions. */
+export function isInTeardown({ inventory, turns }: UnrolledPlan, work: Turn): boolean {
+  const [first] = inventory.assumed ? teardownOf(turns, inventory) : [];
+  return first !== undefined && work.index >= first.index;
 }

@@ -2,7 +2,7 @@
 import { restoresEtcd } from '../../../model/effects.js';
 import { type ActionStep, actionsOf } from '../../../model/plan.js';
 import { compareReach, type Suspect } from '../suspect.js';
-import { isFirstSetup } from './first-setup.js';
+import { isFirstSetup, isInTeardown } from './first-setup.js';
 import { hasServer, type Turn, type UnrolledPlan } from './turns.js';
 import { asCallersFault } from './upstream.js';
 
@@ -21,7 +21,7 @@ export type Fault = Omit<Suspect, 'step' | 'work'> & Partial<Pick<Suspect, 'step
 /** Of several faults of one turn, the one that harms most clusters is reported. */
 function faultAt(visit: Visit, faultsOf: (visit: Visit) => readonly (Fault | undefined)[]): Fault | undefined {
   const { step } = visit.work;
-  if (step.pool || step.fault || isFirstSetup(visit, visit.work)) return undefined;
+  if (step.pool || step.fault || isFirstSetup(visit, visit.work) || isInTeardown(visit, visit.work)) return undefined;
   const faults = faultsOf(visit).filter((fault) => fault !== undefined);
   const [strongest] = faults.toSorted(compareReach);
   return strongest && asCallersFault(strongest, visit);

@@ -3,12 +3,12 @@ import { cordons, type StepPart, stepsIn } from '../../../model/procedure.js';
 import { isIdle, type NodeState, stopsHost, stopsPods } from '../lifecycle.js';
 import { cordonedRefs } from '../nodes.js';
 import type { PropertyCheck, Visit } from '../observer.js';
-import { collectOutcomes, type Lapse, type Outcome, undecidedAt } from '../outcomes.js';
+import { collectOutcomes, type Fault, type Lapse, type Outcome, undecidedAt } from '../outcomes.js';
 import { isKnownWork } from '../work.js';
 
 /** A restart leaves the pods running, but its author shows that it belongs in a drain. */
 const isMeantForDrain = ({ uncordon, wasIdle, cordonQuery, unread }: NodeState, step: StepPart): boolean =>
-  isKnownWork(step) && !unread && ((wasIdle && uncordon) ?? cordonQuery) !== undefined;
+  (isKnownWork(step) || step.effect === 'install-kubelet') && !unread && ((wasIdle && uncordon) ?? cordonQuery) !== undefined;
 
 /** The rest of the work on a node needs no drain of its own. */
 const followsStop = ({ undrainedStop, uncordon }: NodeState, step: StepPart): boolean =>
@@ -40,8 +40,10 @@ export const drainedFirst: PropertyCheck = ({ parts }) => {
 
   /** The cluster may have a reason to skip a drain, such as a node without workloads. */
   function settled(outcome: Outcome, _index: number, all: readonly Outcome[]): Outcome[] {
-    const isLate = all.some(({ fault, step }) => fault === 'drained-late' && step === outcome.step);
-    if (isLate && outcome.fault !== 'drained-late') return [];
+    const hasFault = (wanted: Fault): boolean => all.some(({ fault, step }) => fault === wanted && step === outcome.step);
+    const isLate = hasFault('drained-late');
+    if (outcome.fault === 'drained-late' && hasFault('uncordoned-early')) return [];
+    if (isLate && outcome.fault !== 'drained-late' && outcome.fault !== 'uncordoned-early') return [];
     if (outcome.undecidedAt) return [outcome];
     const isSkipped = (outcome.fault === 'no-drain' || outcome.fault === 'only-cordoned') && outcomes.holdsSomewhere(outcome.step);
     if (isSkipped) return [undecidedAt(outcome.place, outcome)];
@@ -75,7 +77,8 @@ export const drainedFirst: PropertyCheck = ({ parts }) => {
     step(visit, step, isWork) {
       const { node, values } = visit;
       if (step.effect === 'uncordon') noteLateDrain(visit, true);
-      if (!isWork && (step.effect === 'unknown' || !stopsPods(step, node))) return;
+      const isEarly = step.effect === 'install-kubelet' && node.wasIdle;
+      if (!isWork && !isEarly && (step.effect === 'unknown' || !stopsPods(step, node))) return;
       if (node.drain === 'done' || node.isRetired) return outcomes.hold(step, values);
       const lapse = lapseOf(visit, step);
       if (lapse) outcomes.add({ ...lapse, step }, values);

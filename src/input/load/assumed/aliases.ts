@@ -1,4 +1,4 @@
-/** A machine that is stopped between the drain and the uncordon of one name is that node. */
+/** A machine that is stopped between the drain and the uncordon of one name is that node. So is the next one, if none is stopped there. */
 import { hasTrait } from '../../../model/actions.js';
 import { callsOf } from '../../../model/effects.js';
 import { type ActionStep, actionsOf } from '../../../model/plan.js';
@@ -18,13 +18,18 @@ export function aliasesIn({ steps, uses }: Trial): Variables {
   const known = new Set(uses.flatMap(({ name, isKnown }) => (isKnown ? name : [])));
   const drained = new Set<string>();
   const aliases = new Map<string, string>();
+  let awaitingWork: readonly string[] = [];
   const actions = actionsOf(steps);
   for (const [index, step] of actions.entries()) {
     const names = step.nodes?.names ?? [];
-    if (step.action === 'drain') for (const name of names) drained.add(name);
+    if (step.action === 'drain') {
+      for (const name of names) drained.add(name);
+      awaitingWork = names;
+    }
     if (hasTrait(step.action, 'clearsCordon')) for (const name of names) drained.delete(name);
-    const [machine, ...others] = drained.size === 1 ? stoppedMachines(step, actions.slice(index)) : [];
-    const [node] = drained;
+    const [node, ...furtherNodes] = drained.size > 0 ? drained : awaitingWork;
+    const [machine, ...others] = node !== undefined && furtherNodes.length === 0 ? stoppedMachines(step, actions.slice(index)) : [];
+    if (machine !== undefined) awaitingWork = [];
     const isUnknown = machine !== undefined && others.length === 0 && !known.has(machine) && !aliases.has(machine);
     if (isUnknown && known.has(node!)) aliases.set(machine, node!);
   }
