@@ -72,6 +72,11 @@ test('an uncordon is too early for a kubelet that is only installed, for an addr
   assert.equal(mistakesIn(page([...idle, 'ssh worker-1 sudo systemctl restart kubelet', ...idle])), early);
 });
 
+test('a drain is that of another node, also if its own node is changed before the other one stops', () => {
+  const { open } = lintAlone(page([drain('worker-2'), 'ssh worker-2 sudo apt-get install -y intel-microcode', 'ssh worker-1 sudo reboot']));
+  assert.match(open.find(({ rule }) => rule === 'plan/no-drain').message, 'drains worker-2 and not worker-1');
+});
+
 test('a teardown of every node is no maintenance, but that of some nodes is', () => {
   const wiping = (hosts: string) => ({
     'plan.yml': [

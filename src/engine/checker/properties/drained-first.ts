@@ -14,6 +14,9 @@ const isMeantForDrain = ({ uncordon, wasIdle, cordonQuery, unread }: NodeState, 
 const followsStop = ({ undrainedStop, uncordon }: NodeState, step: StepPart): boolean =>
   undrainedStop !== undefined && !uncordon && (stopsHost(undrainedStop) || !stopsHost(step));
 
+/** Its drain may have been meant for another node. */
+const awaitsStop = ({ drain, work }: NodeState): boolean => drain === 'done' && !(work && isKnownWork(work));
+
 const at = (attempt: NonNullable<Outcome['attempt']>): Pick<Outcome, 'attempt' | 'place'> => ({ attempt, place: attempt.at });
 
 export const drainedFirst: PropertyCheck = ({ parts }) => {
@@ -31,7 +34,7 @@ export const drainedFirst: PropertyCheck = ({ parts }) => {
     return {
       fault: 'no-drain',
       place: step.at,
-      attempt: [...nodes.values()].findLast(isIdle)?.cordon,
+      attempt: [...nodes.values()].findLast(awaitsStop)?.cordon,
       // The drain may be that of this host under another name.
       undecidedAt: hasDrains && !named.has(step.node) ? step.at : undefined,
       dependsOnRole: step.effect !== 'unknown' && !isAddressed(step),
