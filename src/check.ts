@@ -297,11 +297,10 @@ export function buildReport(
     if (diagnosis?.attributed.length || diagnosis?.mistakes.length)
       scoped = withDiagnosis(scoped, diagnosis, { plan: timeline.plan, cluster: timeline.cluster });
   const ordered = orderFindings(scoped, timelines);
-  const mistakes = ordered.filter(({ mistake }) => mistake);
   const withProperties = (timeline: Timeline, index: number): Timeline => {
     const { plan, diagnosis } = results[index]!;
     const pair = { plan, inventory: pairs[index]!.inventory };
-    const properties = diagnosis?.unproved && propertyResults(pair, diagnosis.unproved, diagnosis.mistakes, mistakes);
+    const properties = diagnosis?.unproved && propertyResults(pair, diagnosis.unproved, diagnosis.mistakes, ordered);
     return properties ? { ...timeline, properties } : timeline;
   };
   return {

@@ -138,6 +138,8 @@ export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean,
     case 'uncordon':
       return afterUncordon(node, step);
     case 'retire':
+      // The pods that a failed drain has left still run on the host.
+      if (node.drain === 'failed') return node;
       return { job: node.job, isRetired: node.drain === 'done' || node.isRetired };
     case 'install-kubelet':
     case 'install-release':

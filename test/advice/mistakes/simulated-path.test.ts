@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { lint as lintAlone } from '../../input/assumed/helpers.js';
+import { lint } from './cluster.js';
 
 const test = suite('the simulated path');
 
@@ -75,6 +76,25 @@ test('an uncordon is too early for a kubelet that is only installed, for an addr
 test('a drain is that of another node, also if its own node is changed before the other one stops', () => {
   const { open } = lintAlone(page([drain('worker-2'), 'ssh worker-2 sudo apt-get install -y intel-microcode', 'ssh worker-1 sudo reboot']));
   assert.match(open.find(({ rule }) => rule === 'plan/no-drain').message, 'drains worker-2 and not worker-1');
+});
+
+test('a failed drain is not made up for by deleting the node', () => {
+  const body = [`${drain('$node')} || true`, 'kubectl delete node $node', 'ssh $node sudo poweroff'];
+  const script = ['set -e', 'for node in w1 w2 w3; do', ...body, 'done', ''].join('\n');
+  assert.ok(mistakesIn({ 'plan.sh': script }).includes('drain/failure-ignored'));
+});
+
+test('a reboot of all nodes after a clean-up of their kubelets is no teardown', () => {
+  const tasks = `[{ shell: 'systemctl stop kubelet; rm -rf /var/lib/kubelet/*' }, { reboot: {} }]`;
+  assert.ok(mistakesIn({ 'plan.yml': `- { hosts: all, tasks: ${tasks} }\n` }).includes('plan/too-many-at-once'));
+});
+
+test('nothing is proved about a YAML plan whose commands name two contexts', () => {
+  const call = (context: string, args: string) => ({ action: 'run', command: `kubectl --context ${context} ${args}` });
+  const steps = [call('a', 'drain w-1 --ignore-daemonsets'), { action: 'reboot', node: 'w-1' }, call('b', 'uncordon w-1')];
+  const plan = { apiVersion: 'premortem.dev/v1alpha1', kind: 'ChangePlan', metadata: { name: 'p' }, spec: { steps } };
+  const { properties } = lint({ 'plan.yaml': JSON.stringify(plan) }).timelines[0];
+  assert.equal([...new Set(properties.map(({ result }) => result))], ['undecided']);
 });
 
 test('a teardown of every node is no maintenance, but that of some nodes is', () => {

@@ -26,10 +26,11 @@ export function isFirstSetup({ inventory, turns, turnsOn }: UnrolledPlan, work: 
   return founding.nodes.some((node) => turnsOn(node).some(({ step }) => samePlace(step.at, work.step.at)));
 }
 
-const KUBELET_FOLDERS = /^\/(?:etc\/kubernetes|var\/lib\/kubelet)\/?\*?$/;
+/** It has the credentials of the kubelet, without which no boot brings the node back. */
+const CREDENTIALS_FOLDER = /^\/etc\/kubernetes\/?\*?$/;
 
 const deletesKubelet = ({ step }: Turn): boolean =>
-  callsOf(step).some(({ footprint }) => footprint?.deletes?.some((path) => KUBELET_FOLDERS.test(path)));
+  callsOf(step).some(({ footprint }) => footprint?.deletes?.some((path) => CREDENTIALS_FOLDER.test(path)));
 
 const bringsBack = ({ step: { action, component, operation } }: Turn): boolean =>
   action === 'add' || action === 'uncordon' || action === 'restore' || (component === 'kubelet' && operation !== 'stop');
