@@ -16,7 +16,6 @@ import {
   type StepPart,
   stepsIn,
 } from '../../model/procedure.js';
-import { identityText } from '../../model/wording.js';
 import type { Diagnosed } from './diagnosed.js';
 
 /** For each property that is not proved, the first line that is the reason. */
@@ -104,7 +103,7 @@ export function propertyResults(
   const asked = mistakes.filter(({ mistake }) => mistake.isQuestion).flatMap(({ evidence }) => evidence.map(({ place }) => place));
   const questions = diagnosed.filter(({ unread }) => unread && asked.some((place) => samePlace(place, unread) || overlaps(place, unread)));
   // The checker takes a name for one node, which is only true within one cluster.
-  const onOtherCluster = findings.find((one) => one.plan === pair.plan.name && identityText(one).includes('step/other-cluster'));
+  const onOtherCluster = findings.find((one) => one.plan === pair.plan.name && one.identity?.startsWith('step/other-cluster'));
   const reasons = reasonsBy(
     (property) => unproved[property] ?? onOtherCluster?.evidence[0].place ?? questions.find((one) => concerns(one, property))?.unread,
   );
