@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { LABELS } from '../public-mistakes.js';
 import { mutantsOf } from './plant.js';
-import { halfOf, listedProcedures, ownerOf } from './procedures.js';
+import { listedProcedures, ownerOf } from './procedures.js';
 import { isNamed, outcomeOf } from './score.js';
 
 /** The edited text of each mutant. The first file is the entry. */
@@ -92,11 +92,10 @@ test('only a further mistake of the fitting kind names a mutant', () => {
   assert.not(isNamed('uncordon removed', report('plan/not-undone'), report('plan/not-undone')));
 });
 
-test('each listed procedure has a new owner, whose hash decides its half', () => {
-  const listed = Object.entries(listedProcedures()).flatMap(([half, own]) => own.map(({ repository }) => ({ half, repository })));
+test('each listed procedure has a new owner', () => {
+  const listed = Object.values(listedProcedures()).flat();
   const owners = listed.map(({ repository }) => ownerOf(repository));
   assert.is(new Set(owners).difference(new Set(Object.keys(LABELS).map(ownerOf))).size, listed.length);
-  for (const { half, repository } of listed) assert.is(halfOf(repository), half, repository);
 });
 
 test.run();

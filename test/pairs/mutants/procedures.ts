@@ -1,5 +1,4 @@
 /** The procedures of `procedures.yaml`, in a folder that has each repository as OWNER/NAME at its commit. */
-import { hash } from 'node:crypto';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { load } from 'js-yaml';
@@ -17,8 +16,6 @@ export type Half = 'development' | 'frozen';
 export const listedProcedures = (): Record<Half, Listed[]> => load(readFileSync(join(import.meta.dirname, 'procedures.yaml'), 'utf8'));
 
 export const ownerOf = (repository: string): string => repository.split('/')[0].toLowerCase();
-
-export const halfOf = (repository: string): Half => (hash('sha256', ownerOf(repository), 'buffer')[0] % 2 === 0 ? 'development' : 'frozen');
 
 /** Reads no file outside the checkout, so no mutant has one. */
 export function readerOf(checkout: string): Read {

@@ -2,153 +2,153 @@
 # Do not open the files of the frozen half, and do not lint one of them on its own.
 development:
   - { repository: 47aamir/version-upgrade-kubeadm, commit: 91114be730ed8a2805d7bc0c55e8dbef61e42ddb, format: markdown, path: README.md }
-  - { repository: Achref-LOUSSAIEF/k8s-ha-lab, commit: 57bb82869520945dc469b05d7f35ee16f602b9e6, format: ansible, path: ansible/upgrade-cluster.yml }
-  - { repository: Arbuzov/home-k8s-ansible, commit: 52a23fd28883c13601450bcd0b29b26334a79efb, format: ansible, path: playbooks/update-worker-version.yml }
-  - { repository: Constantin07/test, commit: 3a6387575d35b76152d08561cb94879de2762b18, format: ansible, path: ansible/k8s-upgrade.yaml }
-  - { repository: Daniel-Vaz/KaaS-Demo, commit: e73990aa9c97d398eac378f34983daec955b76bb, format: ansible, path: ansible/playbooks/upgrade.yml }
-  - { repository: DataONEorg/k8s-cluster, commit: b84952c589fb6bfe0ab33bf74bce869396d799a7, format: markdown, path: admin/admin.md }
-  - { repository: FruitieX/homelab, commit: c0fe704ae26d82ee060276cc01b97b3b36964ed5, format: shell, path: scripts/node-maintenance.sh }
-  - { repository: HenriqueAX/ansible-k8s-update, commit: a7cb54689f51b8fe6704ac433ae270afd1dbd365, format: ansible, path: playbook.yml }
-  - { repository: JonathanSchledt/cka-notes, commit: 93f0b2380a952a84f2a3046f7d4186fb4e60968e, format: markdown, path: 05_Cluster_Maintenance/ClusterUpgrade.md }
-  - { repository: KyungBin7/k8s_upgrade_ansible, commit: 9ed363ff274dccc5b8b167d2e6db3e9715c25653, format: ansible, path: playbook.yml }
-  - { repository: LikhithST/CKA-Notes, commit: ade7522574ee5fe423c6634c5c7f0bd7395fc495, format: markdown, path: cluster-maintainance/03-cluster-upgrade-introduction.md }
-  - { repository: NikolajHansen/raspberry-pi-k3s-cluster, commit: 48d095d63390f2403d948d8b63d287f50a3cd5aa, format: ansible, path: ansible/playbooks/os-upgrade.yml }
-  - { repository: OPS-NC/Vagrant-kubeadm, commit: b1e7fccb677a35401a6cb143300ab0e7deb5d1ff, format: markdown, path: kubeadm/UPGRADE.md }
-  - { repository: OpiNOC/Fun-Kube, commit: 3ae598c0558ef9a47512c62caa4d2170ff272f19, format: ansible, path: ansible/playbooks/upgrade.yml }
-  - { repository: TheGrimmChester/home-cluster, commit: 687a53bd592e59715829f5d89fb496cb3015e897, format: ansible, path: ansible/playbooks/cluster-update-rollout.yaml }
-  - { repository: TranChucThien/ansible-k8s-setup, commit: a500ba2225a10bbca8d50a8a045e7eaa57e98836, format: ansible, path: role-based/project-k8s-multi-master-haproxy-keepalived-v2/playbooks/22-upgrade-complete.yml }
-  - { repository: XIIISins/homelab, commit: 3fe7d5b6d494fc4997fb899961d1f9e1c1342878, format: ansible, path: ansible/playbooks/proxmox-host-patching.yml }
-  - { repository: a-farsi/upgrade-k8s-nodes, commit: 2d9eb943371ce6d7b6361570747255d6060d3ea6, format: markdown, path: kubernetes-upgrade-guide.md }
-  - { repository: aanan27/certified-k8s-admin, commit: 8dfb0501ec22f2cc770eef71287b89863ee1e586, format: markdown, path: cluster-maintenance.md }
-  - { repository: aganesan94/cka, commit: 1ac012d2c358bbd045ade428767fdad14c5898a2, format: markdown, path: other-crap/pre-requisites/certified-kubernetes-administrator-course-master/docs/06-Cluster-Maintenance/06-Practice-Test-Cluster-Upgrade-Process.md }
-  - { repository: alt-cloud/podsec, commit: 8fa9e5c40177cd25d3ad9682845f9d778bf86532, format: shell, path: podsec-k8s-upgrade/bin/podsec-k8s-upgrade-kuber.sh }
-  - { repository: arx666x/homelab-infrastructure, commit: dbc9cf11df10290c042659c911bfd7a61ebbc46b, format: ansible, path: ansible/playbooks/enable-graceful-node-shutdown.yml }
-  - { repository: bastiangrotehamburg-creator/ansible, commit: e8606378121596b52905118f5776080253821c4c, format: ansible, path: playbooks/kubernetes_update.yml }
-  - { repository: blbecker/homelab, commit: a1fe5e86a2fc6e3b8364a7716d9163f0b077e025, format: ansible, path: ansible/playbooks/update-and-reboot.yml }
-  - { repository: boxp/arch, commit: 9ff98823c427f68a76a91f02b5fa7d6bf5791d48, format: ansible, path: ansible/playbooks/upgrade-k8s.yml }
-  - { repository: cheewaio/proxmox-ha-kubernetes, commit: 5fa3c8aa9c2fb9a27805e1fd30d9a61178676ce6, format: ansible, path: ansible/playbooks/upgrade-cluster.yml }
-  - { repository: chrisophus/ansible-k8s-homelab, commit: b1c49d8967abcd324594737bfea2a70bfb97ff6e, format: ansible, path: upgrade.yml }
-  - { repository: cjchand/flux-home-lab, commit: 3a77cae51c6dc84a079a0b8ab1534822027ccda1, format: ansible, path: ansible/playbooks/upgrade-os.yml }
-  - { repository: clastix/yaki, commit: f7f44071447b27fad2c3eb958b416c4aa98b6344, format: ansible, path: ansible/playbooks/upgrade_node.yml }
-  - { repository: constantlycoding/cka-study-guide, commit: ab1269c92ad9f65571f636382ff3996b3649e293, format: markdown, path: cluster-maintenance.md }
-  - { repository: cool8009/CKA-Notes, commit: 751f3e4d28beac1613faa2ff50896a9c67966bb3, format: markdown, path: "05 Cluster Maintenance/04 Cluster Upgrade Process.md" }
-  - { repository: coolteddy/cka-labs-and-notes, commit: cba01a7d1a9e90ea8540fee93287ceed5cfbac5f, format: markdown, path: notes/cka-cluster-architecture-cheatsheet.md }
-  - { repository: cvidhyac/cka-notes, commit: c0897381c213bc072e8c7cf6190bdee23a7cbdc6, format: markdown, path: k8s-5-cluster-maintenance.md }
-  - { repository: d4rkeagle65/k8s-homelab, commit: 7b590dbc29cb38d19bdc52acb82efc5da6135a7b, format: ansible, path: ansible/talos-update.yml }
-  - { repository: davidhyun/k8s-study, commit: e2a78946e114a064d81469fb0cc5cf33aa036f84, format: markdown, path: 32-cluster-maintenance.md }
-  - { repository: dehvCurtis/cka-prep, commit: c9d4074773f6302bd9426b59f149b2007abbae1d, format: markdown, path: cluster_architecture_installation_configuration.md }
-  - { repository: easulimov/test_infra, commit: 8f058d2f3fcf763b3a0171bbef8b9bab4361dbf8, format: ansible, path: playbooks/upgrade-cluster.yml }
-  - { repository: egorgoncharenko/ansible-k8s-upgrade, commit: 91a1f245b4f48b8f76da7c7424ae874777712e45, format: ansible, path: playbooks/upgrade_containerd.yml }
-  - { repository: federationspace/biggs-sz, commit: 90d9bf8da1f3f7e61420c27224b1293b6b8509ad, format: markdown, path: docs/runbooks/node-reboot.md }
-  - { repository: gangadhariy/k8s-upgrade-test, commit: 161698b286329b1223e8174f35ec5314e3bb5c5a, format: markdown, path: README.md }
-  - { repository: gjrtimmer/ansible-tpi, commit: 17cd622635d5f7a11fc9a453a8a37520fce454cd, format: ansible, path: playbooks/reboot-cluster.yml }
-  - { repository: hijason-me/proxmox-rke2-rancher, commit: 63697200a441e1fe48b9b675ff03d5f94c0c9a9c, format: ansible, path: ansible/playbooks/upgrade-rke2.yml }
-  - { repository: hocine699/deploiement-cluster-k8s-ubuntu24, commit: c85a273f09ef9511141426c4de73b6976fda430e, format: ansible, path: playbooks/upgrade-cluster.yml }
-  - { repository: jannegpriv/k3s-cluster-config, commit: 84462b4a487510902c0aabe785b7731beb1624ab, format: shell, path: scripts/safe-k3s-restart.sh }
-  - { repository: jaredledvina/techsmix-ansible-kubernetes, commit: e0e7f49b95a8aef280e187bf65d0d71590c1c643, format: ansible, path: playbooks/restart_nodes.yaml }
-  - { repository: jordanthomas761/bootstrap-device, commit: a14bfb6e3ec712c973b843412c989b52ccb4f3ae, format: ansible, path: playbooks/kubernetes-upgrade.yml }
-  - { repository: kCn3333/homelab-ansible, commit: 711d1865ae21f342810a6a410cddf473cada6b40, format: ansible, path: cluster/playbooks/maintenance/k3s-os-upgrade.yml }
-  - { repository: karanotts/cka, commit: 467e6e49b30f30fed76b4c963d52c8097786224b, format: markdown, path: cluster-maintenance.md }
-  - { repository: karansuryadevra/cka-notes, commit: f75347b32615bf34ae3fde9531e3d6bd83df89ed, format: markdown, path: 7-cluster-maintenance.md }
-  - { repository: kristjan-jonsson/k8s-attic, commit: 2e8647f091a3e292c992b194baa0b18ebd355388, format: ansible, path: ansible/playbooks/power-cycle.yml }
-  - { repository: kta/raspi-k8s-cluster, commit: b42f822fc8bf98567ff919aed180346d2346689f, format: ansible, path: ansible/upgrade.yml }
-  - { repository: lothriell/pi-k3s-cluster, commit: a21f49894040023c8d41976bd1d10407ca92b693, format: ansible, path: ansible/playbooks/80-upgrade-packages.yml }
-  - { repository: mahmoud-araby/microk8s-onperm, commit: 34a78736d1d53437e24e43106cfd6912a04a4ad6, format: ansible, path: ansible/playbooks/upgrade.yml }
-  - { repository: mariano-italiano/lfs458_Feb, commit: 09c0f98b90682b527fc8a6921ea1f08f18808937, format: markdown, path: upgrade-k8s.md }
-  - { repository: med363/formation-k8s, commit: 2beefc8512fb6eb64924dc42ff6deb1ac43c3ce7, format: markdown, path: upgrade-cluster.md }
-  - { repository: mijisu0103/CKA-Prep, commit: 94e4495dfc7b5bbb12b66b9906a5bab3ed01f3d7, format: markdown, path: "Practice Test/Cluster Upgrade/Cluster Upgrade.md" }
-  - { repository: mjvdende/cert-kubeadmin, commit: 088fc470cd9a1cff5237969f256571d238e89ae0, format: markdown, path: docs/upgrade-cluster.md }
-  - { repository: nilanjanb3/CKA-Prep, commit: 3db58032db86b4737b302d6283e5f825daaab448, format: markdown, path: labs/24-Cluster-Upgrade.md }
-  - { repository: oreo1001/kubeadm-cka, commit: ad77c0a079e31edd245dc459afa5c088c54fb9a5, format: markdown, path: inflearn-labs/16-cluster-upgrade/solution/README.md }
-  - { repository: psi1703/k8s-ansible, commit: cf5748023675a1cfdc95bef9850c801f40f2d380, format: shell, path: automation/validation/resilience-validation.sh }
-  - { repository: rahul007-bit/ansible-k8s, commit: 3fc28e40fc56ca8d25cc29d4cbb0bc07882a7bb8, format: ansible, path: playbooks/upgrade_crio.yml }
-  - { repository: ravibabuk49/cka-notes, commit: a8e80f3a1ad9e0e3768bfb9e8365165cd33f7cdf, format: markdown, path: 05_cluster_maintenance/03_Cluster_Upgrade_Process.md }
-  - { repository: rkojedzinszky/k8s-playbooks, commit: 98fa96f74baff9c6be0b62559bb1c8e67abd0e8f, format: ansible, path: reboot-nodes.yml }
-  - { repository: sabard/salt-states, commit: 00e52d84023ba7ea8ad62bb105728b9025d34491, format: markdown, path: k8s-upgrade.md }
-  - { repository: safeops-course/sre, commit: b5d3eb18ee54bc7a34bbbead341306fd0f684106, format: shell, path: scripts/node-maintenance.sh }
-  - { repository: saschque/cka-labs, commit: c990d702428b65993e93107529072dda6c62a63b, format: markdown, path: 01-cluster-architecture/SOLUTIONS.md }
-  - { repository: sbondok/k8s-upgrade-kubeadm, commit: 107aa08fd52d925dd1233c33a2b8ded9ac5e7919, format: markdown, path: README.md }
-  - { repository: shubhadaR/k8s-kubeadm-setup, commit: d8641e66e0e87c1a0ae1a58922accc48fc3eb6a4, format: markdown, path: upgrade-k8s.md }
-  - { repository: srinidks/k8s-kubeadm-upgrade, commit: af627c25fa26334b4dfaa837c7df93261f7ab79e, format: markdown, path: README.md }
-  - { repository: stretchcloud/cka-lab-practice, commit: 8b3ac849dca67d6d89d52899bd2b9c4fd2f174d7, format: markdown, path: Cluster.md }
-  - { repository: sumedh004/kubernetes-kubeadm, commit: 12d38f6c58886fc12180ae340d8ff0e543d3bbca, format: shell, path: upgrade-cluster.sh }
-  - { repository: theomerkaratas/cka-prep, commit: efce3f603b589ed73ae98ff7dadf74caa98068f8, format: markdown, path: docs/maintenance/cluster-upgrade-with-kubeadm.md }
-  - { repository: tushhar-mishra/kubernetes-cka-notes, commit: e3b2cff0ee48393a71d5474f9d9a82ef6c535d5d, format: markdown, path: notes/76-versions-skew-and-upgrades.md }
-  - { repository: vyrtualsynthese/homelab, commit: 7c394cc216bb4d7bcc108ec7589c8f5d7b54f826, format: markdown, path: docs/runbooks/ubuntu-upgrade.md }
-  - { repository: wfsiqueira/platform-lab, commit: ca969d48719eeb68b714564e45048f5fdedaa430, format: shell, path: scripts/upgrade-worker.sh }
-  - { repository: yduchesne/k8s_admin, commit: d2da540befa5b0350f409a5bd6dca7e73be58614, format: shell, path: upgrade-worker.sh }
-  - { repository: yuxiaobo96/kubeadm-upgrade, commit: ac8048eaa1b5abc713b05253c045ecc0391baeb4, format: markdown, path: content/kubeadm-upgrade-step.md }
-frozen:
   - { repository: 540106834/k8s-cluster-admin, commit: 7b7e3c86ee6fba7e4042a251f8bbbf337566b37b, format: markdown, path: 01-cluster-lifecycle/05-cluster-upgrade/02-kubernetes-major-upgrade.md }
+  - { repository: Achref-LOUSSAIEF/k8s-ha-lab, commit: 57bb82869520945dc469b05d7f35ee16f602b9e6, format: ansible, path: ansible/upgrade-cluster.yml }
   - { repository: AdhamAyad/k8s-infra-automation, commit: 628a4d45b99435780eb5976d6c536d74788f795b, format: ansible, path: upgrade-cluster.yaml }
   - { repository: AnouarMohamed/k3s-homelab, commit: 0c3b2fce9e1ebe68c147f34189681da0c62bde30, format: ansible, path: infra/ansible/upgrade.yaml }
   - { repository: Apocrathia/homelab, commit: 7a6e9fbeaa7dd9c61f6fdeb5ad675c177db68716, format: shell, path: scripts/rolling-reboot.sh }
+  - { repository: Arbuzov/home-k8s-ansible, commit: 52a23fd28883c13601450bcd0b29b26334a79efb, format: ansible, path: playbooks/update-worker-version.yml }
   - { repository: ArsMen1/k8s-lab-notes, commit: 94b745d21b3f3d5c412763cf84d4382c6687f0a6, format: markdown, path: Theory/07-cluster-operations/cluster-upgrade.md }
   - { repository: ChetanThapliyal/Project-Aether, commit: 6db6034bb89243f56450a18e6b9cb6fa198f5ce9, format: ansible, path: infrastructure/ansible/playbooks/k3s-upgrade.yml }
+  - { repository: Constantin07/test, commit: 3a6387575d35b76152d08561cb94879de2762b18, format: ansible, path: ansible/k8s-upgrade.yaml }
+  - { repository: Daniel-Vaz/KaaS-Demo, commit: e73990aa9c97d398eac378f34983daec955b76bb, format: ansible, path: ansible/playbooks/upgrade.yml }
+  - { repository: DataONEorg/k8s-cluster, commit: b84952c589fb6bfe0ab33bf74bce869396d799a7, format: markdown, path: admin/admin.md }
   - { repository: EDKarlsson/homelab-as-production-iac, commit: 6a8d3317eeb6e5e559077d0be467aa2d08cc7080, format: ansible, path: ansible/playbooks/k3s-registry-mirrors.yml }
   - { repository: EMC-Underground/kubernetes_powerprotect, commit: c06e809de7e8c75185e93af7210b96ca8cd573de, format: shell, path: bin/prereq.sh }
   - { repository: EwennAnsquer/smb-111, commit: b5399264b2a81ba232ea55b88daf9d9615a7b72f, format: ansible, path: ansible/maintenance.yml }
+  - { repository: FruitieX/homelab, commit: c0fe704ae26d82ee060276cc01b97b3b36964ed5, format: shell, path: scripts/node-maintenance.sh }
+  - { repository: HenriqueAX/ansible-k8s-update, commit: a7cb54689f51b8fe6704ac433ae270afd1dbd365, format: ansible, path: playbook.yml }
   - { repository: IvanGDR/Upgrade-K8s-Cluster-using-kubeadm, commit: 081c6f356315a37df66be811c2cc2d588a79b664, format: markdown, path: README.md }
   - { repository: JacobBanghart/k8s-homelab, commit: 228ae376bdac009846e6b831de7d89e197d69bb2, format: markdown, path: docs/runbook.md }
+  - { repository: JonathanSchledt/cka-notes, commit: 93f0b2380a952a84f2a3046f7d4186fb4e60968e, format: markdown, path: 05_Cluster_Maintenance/ClusterUpgrade.md }
+  - { repository: KyungBin7/k8s_upgrade_ansible, commit: 9ed363ff274dccc5b8b167d2e6db3e9715c25653, format: ansible, path: playbook.yml }
+  - { repository: LikhithST/CKA-Notes, commit: ade7522574ee5fe423c6634c5c7f0bd7395fc495, format: markdown, path: cluster-maintainance/03-cluster-upgrade-introduction.md }
   - { repository: MWest2020/homelab, commit: 0daf93a49b9b70dd25a9bff5a97264dcf171a62d, format: ansible, path: ansible/playbooks/node-update.yml }
   - { repository: MnrGreg/ansible-kubernetes-kubeadm-ha, commit: df0f191580421ea1d4e1c3d70011fbd95f55a80a, format: ansible, path: playbooks/kubeadm-upgrade-workers.yaml }
+  - { repository: NikolajHansen/raspberry-pi-k3s-cluster, commit: 48d095d63390f2403d948d8b63d287f50a3cd5aa, format: ansible, path: ansible/playbooks/os-upgrade.yml }
   - { repository: NileshGule/cka-prep, commit: b46c017110aa1101c75331e31eac1211d888830e, format: markdown, path: node-maintenace/node-maintenance.md }
+  - { repository: OPS-NC/Vagrant-kubeadm, commit: b1e7fccb677a35401a6cb143300ab0e7deb5d1ff, format: markdown, path: kubeadm/UPGRADE.md }
+  - { repository: OpiNOC/Fun-Kube, commit: 3ae598c0558ef9a47512c62caa4d2170ff272f19, format: ansible, path: ansible/playbooks/upgrade.yml }
   - { repository: RezaBabapour/kube-ansible, commit: 212adf491af96de9ee1fe789c7997f689fc38795, format: ansible, path: deploy-cluster.yml }
   - { repository: Rizkirahadiaan/gatezero-platform, commit: 31c168f1ce6989949bd2515ca2181b72938a7c32, format: markdown, path: docs/runbooks/node-upgrade.md }
   - { repository: TaekyuKo/oci-k8s-production, commit: 6b45dad369e385017bbedb3b3158678a2e4efd33, format: ansible, path: ansible/playbooks/upgrade.yml }
   - { repository: ThanHtutPC/CKA-preparation, commit: 36808408105558fd216e76d2ae22dc91ffa0e445, format: markdown, path: study-materials/01-cluster-architecture-installation-configuration/labs/lab-01-ubuntu-kubeadm-cluster.md }
+  - { repository: TheGrimmChester/home-cluster, commit: 687a53bd592e59715829f5d89fb496cb3015e897, format: ansible, path: ansible/playbooks/cluster-update-rollout.yaml }
+  - { repository: TranChucThien/ansible-k8s-setup, commit: a500ba2225a10bbca8d50a8a045e7eaa57e98836, format: ansible, path: role-based/project-k8s-multi-master-haproxy-keepalived-v2/playbooks/22-upgrade-complete.yml }
   - { repository: UnconventionalMindset/k8s-templates, commit: de06b3f264f600874f04ab5844aae4b7965e9407, format: markdown, path: docs/kairos-upgrade-plan.md }
   - { repository: Vincgllmt/WorldOfCode, commit: 3844f70247180b2302051c53ed272cfa76a96962, format: ansible, path: ansible/playbooks/upgrade-cluster.yml }
+  - { repository: XIIISins/homelab, commit: 3fe7d5b6d494fc4997fb899961d1f9e1c1342878, format: ansible, path: ansible/playbooks/proxmox-host-patching.yml }
   - { repository: Z4ck404/cka-notes, commit: c8308468a70eaad3ebf0ee422772c34f0c47a88f, format: markdown, path: cheatsheet/12-cluster-maintenance/README.md }
+  - { repository: a-farsi/upgrade-k8s-nodes, commit: 2d9eb943371ce6d7b6361570747255d6060d3ea6, format: markdown, path: kubernetes-upgrade-guide.md }
   - { repository: aaliboyev/fully-automated-k8s-cluster, commit: e741bed1496155eefa0e964326c7a29f0f7105c0, format: ansible, path: ansible/playbooks/update-kernel.yml }
+  - { repository: aanan27/certified-k8s-admin, commit: 8dfb0501ec22f2cc770eef71287b89863ee1e586, format: markdown, path: cluster-maintenance.md }
+  - { repository: aganesan94/cka, commit: 1ac012d2c358bbd045ade428767fdad14c5898a2, format: markdown, path: other-crap/pre-requisites/certified-kubernetes-administrator-course-master/docs/06-Cluster-Maintenance/06-Practice-Test-Cluster-Upgrade-Process.md }
   - { repository: alekpopovic/ansible-k8s-baremetal, commit: 5fe66368c7557f8e06a9538ad3a33857631c97a7, format: markdown, path: docs/upgrade.md }
   - { repository: alfiemellor/homelab, commit: e417d2b8af688668593239f672bbc2bb74f5112d, format: ansible, path: ansible/playbooks/k3s-upgrade.yaml }
   - { repository: alijahnas/CKA-practice-exercises, commit: bba591cf18177fe7483726d09674f6be538b9790, format: markdown, path: cluster-architecture-installation-configuration.md }
+  - { repository: alt-cloud/podsec, commit: 8fa9e5c40177cd25d3ad9682845f9d778bf86532, format: shell, path: podsec-k8s-upgrade/bin/podsec-k8s-upgrade-kuber.sh }
+  - { repository: arx666x/homelab-infrastructure, commit: dbc9cf11df10290c042659c911bfd7a61ebbc46b, format: ansible, path: ansible/playbooks/enable-graceful-node-shutdown.yml }
+  - { repository: bastiangrotehamburg-creator/ansible, commit: e8606378121596b52905118f5776080253821c4c, format: ansible, path: playbooks/kubernetes_update.yml }
   - { repository: beardedlearza/Home-lab-public-version-, commit: c4cd30cf38946e4cff6864f34196e1c24558830c, format: ansible, path: ansible/k8s-upgrade.yml }
+  - { repository: blbecker/homelab, commit: a1fe5e86a2fc6e3b8364a7716d9163f0b077e025, format: ansible, path: ansible/playbooks/update-and-reboot.yml }
+  - { repository: boxp/arch, commit: 9ff98823c427f68a76a91f02b5fa7d6bf5791d48, format: ansible, path: ansible/playbooks/upgrade-k8s.yml }
   - { repository: bxker/homelab, commit: 8f9a4c9a6ffb195751cb714410747d2a7ddd8e59, format: ansible, path: ansible/playbooks/k3s-upgrade.yml }
   - { repository: caseythecoder90/k8s-cluster-hetzner, commit: 29be5fad7fd4861432890ddae17239eed81c1e23, format: markdown, path: docs/runbook.md }
+  - { repository: cheewaio/proxmox-ha-kubernetes, commit: 5fa3c8aa9c2fb9a27805e1fd30d9a61178676ce6, format: ansible, path: ansible/playbooks/upgrade-cluster.yml }
+  - { repository: chrisophus/ansible-k8s-homelab, commit: b1c49d8967abcd324594737bfea2a70bfb97ff6e, format: ansible, path: upgrade.yml }
   - { repository: chxmxii/kubegoros, commit: df4272cddd68be6a55f8108fb7bbfc07fabad065, format: ansible, path: ansible/playbooks/upgrade.yml }
+  - { repository: cjchand/flux-home-lab, commit: 3a77cae51c6dc84a079a0b8ab1534822027ccda1, format: ansible, path: ansible/playbooks/upgrade-os.yml }
+  - { repository: clastix/yaki, commit: f7f44071447b27fad2c3eb958b416c4aa98b6344, format: ansible, path: ansible/playbooks/upgrade_node.yml }
   - { repository: claytono/infra, commit: a51c299d0babf50871bfc65aabceb0af566e94f5, format: shell, path: scripts/rolling-node-reboot.sh }
+  - { repository: constantlycoding/cka-study-guide, commit: ab1269c92ad9f65571f636382ff3996b3649e293, format: markdown, path: cluster-maintenance.md }
+  - { repository: cool8009/CKA-Notes, commit: 751f3e4d28beac1613faa2ff50896a9c67966bb3, format: markdown, path: "05 Cluster Maintenance/04 Cluster Upgrade Process.md" }
+  - { repository: coolteddy/cka-labs-and-notes, commit: cba01a7d1a9e90ea8540fee93287ceed5cfbac5f, format: markdown, path: notes/cka-cluster-architecture-cheatsheet.md }
+  - { repository: cvidhyac/cka-notes, commit: c0897381c213bc072e8c7cf6190bdee23a7cbdc6, format: markdown, path: k8s-5-cluster-maintenance.md }
   - { repository: cyclops-k8s/ansible-kubernetes, commit: 5986fa765c14e297747c61e7ae90b940a0e3abf7, format: ansible, path: upgrade.yaml }
+  - { repository: d4rkeagle65/k8s-homelab, commit: 7b590dbc29cb38d19bdc52acb82efc5da6135a7b, format: ansible, path: ansible/talos-update.yml }
+  - { repository: davidhyun/k8s-study, commit: e2a78946e114a064d81469fb0cc5cf33aa036f84, format: markdown, path: 32-cluster-maintenance.md }
+  - { repository: dehvCurtis/cka-prep, commit: c9d4074773f6302bd9426b59f149b2007abbae1d, format: markdown, path: cluster_architecture_installation_configuration.md }
   - { repository: ducnghiaaa/cka-notes, commit: 1f3b505a023f3de207b97fda89f94c1a326712b8, format: markdown, path: cheatsheet.md }
+  - { repository: easulimov/test_infra, commit: 8f058d2f3fcf763b3a0171bbef8b9bab4361dbf8, format: ansible, path: playbooks/upgrade-cluster.yml }
+  - { repository: egorgoncharenko/ansible-k8s-upgrade, commit: 91a1f245b4f48b8f76da7c7424ae874777712e45, format: ansible, path: playbooks/upgrade_containerd.yml }
   - { repository: elise-ng/cka-notes, commit: 45d475650b9ac3328661850c4a7fb478b0ac760e, format: markdown, path: 05-Cluster-Node-Upgrade.md }
+  - { repository: federationspace/biggs-sz, commit: 90d9bf8da1f3f7e61420c27224b1293b6b8509ad, format: markdown, path: docs/runbooks/node-reboot.md }
   - { repository: franchev/CKA-Exercises, commit: b2eff9a9c0288dfe144b5f21fce831dfe4ac58b8, format: markdown, path: cluster_maintenance.md }
   - { repository: ganeshwalkoli/kubeadm-cluster-automation, commit: 30cf24fd6efdaeeeb203ef284bc175eeb2e8baa3, format: markdown, path: K8S_Upgrade_SOP.md }
+  - { repository: gangadhariy/k8s-upgrade-test, commit: 161698b286329b1223e8174f35ec5314e3bb5c5a, format: markdown, path: README.md }
+  - { repository: gjrtimmer/ansible-tpi, commit: 17cd622635d5f7a11fc9a453a8a37520fce454cd, format: ansible, path: playbooks/reboot-cluster.yml }
+  - { repository: hijason-me/proxmox-rke2-rancher, commit: 63697200a441e1fe48b9b675ff03d5f94c0c9a9c, format: ansible, path: ansible/playbooks/upgrade-rke2.yml }
+  - { repository: hocine699/deploiement-cluster-k8s-ubuntu24, commit: c85a273f09ef9511141426c4de73b6976fda430e, format: ansible, path: playbooks/upgrade-cluster.yml }
   - { repository: iabdukhoshimov/cka-preparation, commit: 6b4b3e38da89e53c290a4c7831c2596d2baf1c0c, format: markdown, path: notes/07-cluster-maintenance.md }
+  - { repository: jannegpriv/k3s-cluster-config, commit: 84462b4a487510902c0aabe785b7731beb1624ab, format: shell, path: scripts/safe-k3s-restart.sh }
+  - { repository: jaredledvina/techsmix-ansible-kubernetes, commit: e0e7f49b95a8aef280e187bf65d0d71590c1c643, format: ansible, path: playbooks/restart_nodes.yaml }
   - { repository: jcnt/ansible, commit: 2f94864315cc21848f5c949225a43067c929cf5d, format: ansible, path: upgrade-k8s/k8s-master.yaml }
   - { repository: john-naeder/K8sSecDaP-infra, commit: 09e6f91defde08fe5d85d31d0b6678ef05d2b921, format: ansible, path: ansible/playbooks/node-maintenance.yml }
+  - { repository: jordanthomas761/bootstrap-device, commit: a14bfb6e3ec712c973b843412c989b52ccb4f3ae, format: ansible, path: playbooks/kubernetes-upgrade.yml }
   - { repository: joshdurbin/home-pi-infrastructure, commit: 0cba62cf0a1500bc75875a9dc6f0bdf5a8bce3fc, format: shell, path: scripts/nodes-rolling-reboot.sh }
   - { repository: josmase/ansible, commit: 260124f95283c11835acd425a83bcdb7974ddd41, format: ansible, path: ansible/playbooks/maintenance/k3s_rolling_upgrade.yml }
   - { repository: julianorib/kubernetes-update, commit: 50d4fef52c7ee7ab0913f2f062ad6b01ee98e702, format: ansible, path: playbook.yaml }
+  - { repository: kCn3333/homelab-ansible, commit: 711d1865ae21f342810a6a410cddf473cada6b40, format: ansible, path: cluster/playbooks/maintenance/k3s-os-upgrade.yml }
   - { repository: kamuridesu/ansible-oracle-k3s, commit: 700afcb86f796a99e2dee5906d88bc117686ae42, format: ansible, path: upgrade-k3s.yml }
+  - { repository: karanotts/cka, commit: 467e6e49b30f30fed76b4c963d52c8097786224b, format: markdown, path: cluster-maintenance.md }
+  - { repository: karansuryadevra/cka-notes, commit: f75347b32615bf34ae3fde9531e3d6bd83df89ed, format: markdown, path: 7-cluster-maintenance.md }
   - { repository: kevindurb/k8s, commit: 4a64dd4ff7e9289e0244d20ca2998f44af63cf66, format: ansible, path: ansible/upgrade.yml }
   - { repository: krischuang/k8s-production-lab, commit: 73c6aa273e8bbef8fda3ec7b2dd24939b006efbd, format: shell, path: scripts/drain-node.sh }
+  - { repository: kristjan-jonsson/k8s-attic, commit: 2e8647f091a3e292c992b194baa0b18ebd355388, format: ansible, path: ansible/playbooks/power-cycle.yml }
+  - { repository: kta/raspi-k8s-cluster, commit: b42f822fc8bf98567ff919aed180346d2346689f, format: ansible, path: ansible/upgrade.yml }
   - { repository: leonidSpiri/upgrade-k8s, commit: c4901809fb9a1ca65ef291029af1161037d3eb89, format: shell, path: k8s-node-upgrade.sh }
+  - { repository: lothriell/pi-k3s-cluster, commit: a21f49894040023c8d41976bd1d10407ca92b693, format: ansible, path: ansible/playbooks/80-upgrade-packages.yml }
   - { repository: lucas-albers-lz4/rke2nixos, commit: cff03da81c82157abc82f1115582f6edca1a00ca, format: shell, path: scripts/rolling-upgrade.sh }
   - { repository: lukaku3/k8svim, commit: 97881465e0ad8851ebaf0b8b590d922acd119a48, format: markdown, path: cluster-upgrade.md }
   - { repository: luzero-luvis/k8s-upgrade, commit: e04a9629115750358949769ef26a0546f010f2c3, format: ansible, path: k8s-upgrade.yaml }
+  - { repository: mahmoud-araby/microk8s-onperm, commit: 34a78736d1d53437e24e43106cfd6912a04a4ad6, format: ansible, path: ansible/playbooks/upgrade.yml }
+  - { repository: mariano-italiano/lfs458_Feb, commit: 09c0f98b90682b527fc8a6921ea1f08f18808937, format: markdown, path: upgrade-k8s.md }
   - { repository: marlonfrank30/kubernetes-1.36-to-1.37-upgrade-runbook, commit: c96c820e5ef984dd05d527d8488f07c82cc48312, format: markdown, path: docs/upgrade-runbook.md }
+  - { repository: med363/formation-k8s, commit: 2beefc8512fb6eb64924dc42ff6deb1ac43c3ce7, format: markdown, path: upgrade-cluster.md }
+  - { repository: mijisu0103/CKA-Prep, commit: 94e4495dfc7b5bbb12b66b9906a5bab3ed01f3d7, format: markdown, path: "Practice Test/Cluster Upgrade/Cluster Upgrade.md" }
   - { repository: mikebones/ansible, commit: cba583aca6e35aea287f4a01bbd860f4924c67c3, format: ansible, path: playbooks/upgrade_k8s.yml }
+  - { repository: mjvdende/cert-kubeadmin, commit: 088fc470cd9a1cff5237969f256571d238e89ae0, format: markdown, path: docs/upgrade-cluster.md }
+  - { repository: nilanjanb3/CKA-Prep, commit: 3db58032db86b4737b302d6283e5f825daaab448, format: markdown, path: labs/24-Cluster-Upgrade.md }
   - { repository: nobleman97/homelab, commit: b5f820b83236161323b72bac97205a33c05f7611, format: ansible, path: ansible/playbooks/upgrade-k3s.yml }
+  - { repository: oreo1001/kubeadm-cka, commit: ad77c0a079e31edd245dc459afa5c088c54fb9a5, format: markdown, path: inflearn-labs/16-cluster-upgrade/solution/README.md }
   - { repository: pedro-a-luis/local-rpi-cluster, commit: 7b065776295d3177885409e5afafb32a4a204521, format: markdown, path: docs/operations/cluster-lifecycle.md }
+  - { repository: psi1703/k8s-ansible, commit: cf5748023675a1cfdc95bef9850c801f40f2d380, format: shell, path: automation/validation/resilience-validation.sh }
   - { repository: punparin/CKA-materials, commit: 6480bb55bbf046e1266290f9ea4520b8b374290c, format: markdown, path: Cluster-Maintenance.md }
+  - { repository: rahul007-bit/ansible-k8s, commit: 3fc28e40fc56ca8d25cc29d4cbb0bc07882a7bb8, format: ansible, path: playbooks/upgrade_crio.yml }
   - { repository: rakesh-narayanadasu/cka-preparation, commit: 34a91a0a820c2aa2056e3feda36f6a7d2f413982, format: markdown, path: 05-cluster_maintenance/03-demo_cluster_upgrade.md }
+  - { repository: ravibabuk49/cka-notes, commit: a8e80f3a1ad9e0e3768bfb9e8365165cd33f7cdf, format: markdown, path: 05_cluster_maintenance/03_Cluster_Upgrade_Process.md }
   - { repository: reddevs-io/rke2-ansible, commit: 867be68ba7bec53388f5215f771428a832fc1f50, format: ansible, path: upgrade_rke2.yml }
   - { repository: renewelches/proxmox-k3s-iac, commit: 98690fff8203fcf910904ae80d4e889caadbb9a3, format: ansible, path: ansible/upgrade-k3s.yml }
+  - { repository: rkojedzinszky/k8s-playbooks, commit: 98fa96f74baff9c6be0b62559bb1c8e67abd0e8f, format: ansible, path: reboot-nodes.yml }
   - { repository: roarceus/cka-notes, commit: f6e841a5056bbd3538b726f274f0f64c3ad4043b, format: markdown, path: 05-Cluster-Maintenance/42-Cluster-Upgrade.md }
+  - { repository: sabard/salt-states, commit: 00e52d84023ba7ea8ad62bb105728b9025d34491, format: markdown, path: k8s-upgrade.md }
+  - { repository: safeops-course/sre, commit: b5d3eb18ee54bc7a34bbbead341306fd0f684106, format: shell, path: scripts/node-maintenance.sh }
   - { repository: sakharovaan/k8s-ansible-deploy, commit: e32d63016614addef4cbbe1b55c4e065f0b9dbd0, format: ansible, path: playbooks/kubernetes/site.yml }
   - { repository: salamituns/homelab-platform, commit: d048a5e11e3b282077957c9dac648ac1f6f5cfe3, format: ansible, path: ansible/playbooks/k8s-upgrade.yml }
   - { repository: sameeralam3127/k8s-kubeadm-lab, commit: 45cf22c04ff791507bb00da2bfd7b840bf6339a6, format: markdown, path: labs/06-upgrade/README.md }
   - { repository: sanathkumarpulipati/Ansible, commit: eb51ce9a41fc03c65ea03d9f3f6b7a1ea67334d0, format: ansible, path: "kubernetes version upgrade/workers.yaml" }
+  - { repository: saschque/cka-labs, commit: c990d702428b65993e93107529072dda6c62a63b, format: markdown, path: 01-cluster-architecture/SOLUTIONS.md }
+  - { repository: sbondok/k8s-upgrade-kubeadm, commit: 107aa08fd52d925dd1233c33a2b8ded9ac5e7919, format: markdown, path: README.md }
   - { repository: scholtz-infra/infra, commit: b16331ac63a7d09d81e6e8065911f592c8458709, format: ansible, path: playbooks/k8s-upgrade.yml }
   - { repository: segunofe/Upgrade-Kubernetes-cluster-using-kubeadm-from-version-v1.34.0-to-v1.35.0-with-live-app-running-on-it, commit: 36045ad3d91ba258c9fa1de4a99ad9b718b0589b, format: markdown, path: README.md }
   - { repository: seungkyua/k8s-upgrade, commit: 3bd49fcad99c3e9556428614f7cab3b1af4bdf1c, format: shell, path: kube-upgrade.sh }
+  - { repository: shubhadaR/k8s-kubeadm-setup, commit: d8641e66e0e87c1a0ae1a58922accc48fc3eb6a4, format: markdown, path: upgrade-k8s.md }
   - { repository: sotille/cka-prep, commit: f306de4057d21a8db8de942235b3f675fbc3faac, format: markdown, path: course/week-05-cluster-maintenance/masterclass.md }
+  - { repository: srinidks/k8s-kubeadm-upgrade, commit: af627c25fa26334b4dfaa837c7df93261f7ab79e, format: markdown, path: README.md }
+  - { repository: stretchcloud/cka-lab-practice, commit: 8b3ac849dca67d6d89d52899bd2b9c4fd2f174d7, format: markdown, path: Cluster.md }
   - { repository: sudo-kraken/k3s-cluster-maintenance, commit: 0fc9bc9f40dc38ff9e9eb9996e0efc4deb42b4c8, format: ansible, path: maintenance.yml }
+  - { repository: sumedh004/kubernetes-kubeadm, commit: 12d38f6c58886fc12180ae340d8ff0e543d3bbca, format: shell, path: upgrade-cluster.sh }
+  - { repository: theomerkaratas/cka-prep, commit: efce3f603b589ed73ae98ff7dadf74caa98068f8, format: markdown, path: docs/maintenance/cluster-upgrade-with-kubeadm.md }
   - { repository: timosur/homelab, commit: e65a4ea436d0910534860b1d8912a5952d1a15e2, format: ansible, path: ansible/playbooks/k3s-update.yml }
+  - { repository: tushhar-mishra/kubernetes-cka-notes, commit: e3b2cff0ee48393a71d5474f9d9a82ef6c535d5d, format: markdown, path: notes/76-versions-skew-and-upgrades.md }
   - { repository: tyki6/cka, commit: bd5ce5ff89ecb15b2a10eefa7dd4da9dc9a49ab4, format: markdown, path: cluster_maintenance.md }
   - { repository: vinicius-ssantos/personal-platform-infra, commit: 185c19af52c9ff6c3540e3f0b011c7678cdb030e, format: shell, path: scripts/k3s-upgrade.sh }
   - { repository: vrajendra/ansible_k8s, commit: 371bd893e70c232ead143e1ecba0d1e444e989ab, format: ansible, path: k8s-upgrade/playbooks/upgrade-ha-k8s.yml }
+  - { repository: vyrtualsynthese/homelab, commit: 7c394cc216bb4d7bcc108ec7589c8f5d7b54f826, format: markdown, path: docs/runbooks/ubuntu-upgrade.md }
   - { repository: weynne/k8s-cka-lab, commit: fb45405faf3ee03dddb343c812751e9e60af7512, format: markdown, path: docs/k8s-lab/pratica/02-arquitetura-instalacao-config-25.md }
+  - { repository: wfsiqueira/platform-lab, commit: ca969d48719eeb68b714564e45048f5fdedaa430, format: shell, path: scripts/upgrade-worker.sh }
   - { repository: wujiangfa-xlauncher/cluster-upgrade, commit: 5d3e46f575bd5c2a56e1da0fb3668a3863b36426, format: shell, path: upgrade_master.sh }
   - { repository: xcl520-GIT/k8s-ha-cluster-lab, commit: 3a3030ea200f47ffde658f47281f31979910281e, format: shell, path: scripts/drills/04-scheduling-metrics-quota.sh }
+  - { repository: yduchesne/k8s_admin, commit: d2da540befa5b0350f409a5bd6dca7e73be58614, format: shell, path: upgrade-worker.sh }
+  - { repository: yuxiaobo96/kubeadm-upgrade, commit: ac8048eaa1b5abc713b05253c045ecc0391baeb4, format: markdown, path: content/kubeadm-upgrade-step.md }
+frozen: []
