@@ -87,20 +87,15 @@ function withCues(session: Session, group: readonly Instruction[]): Instruction[
   return result;
 }
 
-/** An upgrade of "the control plane", or of one node of a section, is one of all its nodes, unless the others have steps of their own. */
+/** An upgrade of "the control plane" is one of all its nodes, unless a command names one or the others have steps of their own. */
 function widened(session: Session, group: readonly Instruction[], all: readonly Instruction[]): InstructionScope | undefined {
   const { scope } = group[0]!;
-  if (!scope || scope.original || !(scope.peers ?? (scope.nodes.length > 1 && /plural|named/.test(scope.kind))) || !restoresNode(group))
-    return undefined;
-  if (scope.kind !== 'named' && !(scope.peers ? upgradePattern() : /\bupgrade\b/).test(textOf(group).replaceAll(/#.*/g, '')))
-    return undefined;
+  if (!scope?.peers || scope.original || !restoresNode(group) || !upgradePattern().test(commandsOf(group))) return undefined;
   session.context.spend(scope.at, all.length);
-  const nodes = scope.peers ?? scope.nodes;
-  const named = nodesIn(session, all).filter((node) => nodes.includes(node));
+  const { peers: nodes } = scope;
   const hasOwnSteps = all.some((one) => one.scope?.nodes.some((node) => nodes.includes(node)) && !one.scope.nodes.includes(nodes[0]!));
-  return hasOwnSteps || named.length !== (scope.peers ? 0 : 1)
-    ? undefined
-    : { ...scope, nodes, statedUntil: undefined, kind: scope.peers ? 'plural' : 'each' };
+  const isNamed = nodesIn(session, all).some((node) => nodes.includes(node));
+  return hasOwnSteps || isNamed ? undefined : { ...scope, nodes, statedUntil: undefined, kind: 'plural' };
 }
 
 /** Steps with a placeholder that no heading assigns to nodes are for those that the document lists in order. */

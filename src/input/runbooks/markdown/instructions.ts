@@ -11,6 +11,7 @@ import { isAnnouncement, isDefinition, isFailureSentence, isTyped, mentionsComma
 import { translateAction } from './languages.js';
 import { addInstruction, applyLeadIn, applyPace, frameOf, isSameNodes, type Outline } from './outline.js';
 import { changesCluster, type Clause, clausesOf } from './prose/clauses.js';
+import { selectsNoNodes } from './prose/orders.js';
 import { batchOf, clauseSteps, definiteTarget } from './prose/steps.js';
 import { namedTarget, nodeNamed, paceOf, targetOf, unknownHost, withoutPace } from './prose/targets.js';
 import { isFiller, isImperative, isStatement, namesSoftware } from './prose/vocabulary.js';
@@ -154,7 +155,9 @@ export function readSentence(outline: Outline, original: Sentence, around: Surro
   const isPlaceOfKubectl = acting.length > 0 && onlyKubectl(acting) && !/<(?:master|control|cp)/i.test(details);
   const frame = frameOf(outline);
   const earlier = { scope: frame.scope, host: frame.host };
-  if (!repeats && !onlyChecks && !isPlaceOfKubectl && introduces) applyLeadIn(outline, sentence, isHeading ? 'heading' : place, around.end);
+  const isAside = !isHeading && !governsNext && introduces && selectsNoNodes(words, details, session.inventory);
+  if (!repeats && !onlyChecks && !isAside && !isPlaceOfKubectl && introduces)
+    applyLeadIn(outline, sentence, isHeading ? 'heading' : place, around.end);
   // A node that is named in passing is that of the commands below the sentence, and of no later ones.
   const isInPassing =
     !isHeading && !governsNext && place === 'place' && !/^(?:on|for)\b/i.test(words) && !says(words, 'login', 'following');

@@ -190,6 +190,7 @@ export function applyLeadIn(
       at,
       batch: pace,
       hasStatedPace: pace !== undefined,
+      isRepeated: says(words, 'repeat'),
       paceSentence: batch === undefined && pace !== undefined ? frame.pace : undefined,
       statedUntil: isStated ? end : undefined,
     };

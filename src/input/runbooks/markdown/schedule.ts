@@ -29,6 +29,8 @@ export interface InstructionScope extends Pick<Target, 'nodes' | 'kind'> {
   /** For the text up to this offset, nothing about the nodes is assumed. */
   readonly statedUntil?: number | undefined;
   hasStatedPace?: boolean;
+  /** Its lead-in says to repeat the instructions. */
+  readonly isRepeated?: boolean;
   /** The words that state its pace, if they are not those that name its nodes. */
   paceSentence?: string | undefined;
   /** Its node is what "the node" means, but not where commands are typed. */
@@ -58,6 +60,7 @@ export interface Instruction {
 
 /** How many instructions around another are searched. */
 export const REACH = 50;
+const ONLY_SOME = 'the commands below act on only some of these nodes, and are simulated as written';
 
 export const nodesIn = ({ inventory }: Session, instructions: readonly Instruction[]): readonly string[] =>
   namedTarget(instructions.map(({ text }) => text.replaceAll(/(?:^|\s)#(?! ?premortem).*/g, '')).join('\n'), inventory)?.nodes ?? [];
@@ -104,8 +107,7 @@ function runLoop(session: Session, instructions: readonly Instruction[], scope: 
   const affected = new Set(nodesOfSteps(session, disruptive));
   const reached = nodes.filter((node) => affected.has(node));
   if (isGiven(scope) || isWritten || reached.length === 0) return steps;
-  if (kind === 'each' && reached.length < nodes.length && !instructions.some(({ only }) => only))
-    report(session, at, 'warning', 'the commands below act on only some of these nodes, and are simulated as written');
+  if (kind === 'each' && reached.length < nodes.length && !instructions.some(({ only }) => only)) report(session, at, 'warning', ONLY_SOME);
   const assumed =
     kind === 'any' ? '; nodes assumed' : scope.batch === undefined && kind !== 'each' && nodes.length > 1 ? '; pace assumed' : '';
   const paced = scope.paceSentence === undefined ? '' : `; pace from "${scope.paceSentence.replaceAll(COMMAND, '...')}"`;
@@ -202,8 +204,11 @@ function runGroup(session: Session, instructions: readonly Instruction[], all: r
   const named = written.length === 0 && prompts.size === 1 && isForAll ? [...prompts] : written;
   if (named.length === 0 || instructions.some(({ text }) => hasNodePlaceholder(text) && named.length > 1 && !/\bfor \w+ in\b/.test(text)))
     return runLoop(session, instructions, scope);
-  if (named.length > 1 || !isForAll) return runAsWritten(session, instructions, scope);
-  return runLoop(session, instructions, { ...scope, original: named[0] });
+  // A command that names its node is an example for others only if the text asks for a repetition.
+  const isExample = written.length === 0 || scope.kind === 'each' || scope.batch !== undefined || scope.isRepeated;
+  if (named.length === 1 && isExample) return runLoop(session, instructions, { ...scope, original: named[0] });
+  if (named.length === 1 && isForAll) report(session, scope.at, 'warning', ONLY_SOME);
+  return runAsWritten(session, instructions, scope);
 }
 
 export function schedule(session: Session, instructions: readonly Instruction[]): RunbookStep[] {

@@ -17,8 +17,6 @@ for (const text of [
   'The operator ran `ssh cp-2 reboot` too early.',
   'The Service is then removed with `kubectl -n shop patch service web -p {}`.',
   'Afterwards `./finish.sh` is run.',
-  '- Restart counts',
-  '- Restart count per node',
   '- Node reboot',
   '1. Reboot of cp-2 broke the watch.',
   '1. Restart counts rose on all nodes.',
@@ -37,6 +35,8 @@ for (const text of [
 
 for (const text of [
   'A k3s restart pulls images.',
+  '- Restart counts',
+  '- Restart count per node',
   '- The upgrade is a swap and `systemctl restart k3s`.',
   '- Our machines run an agent now: `qm shutdown` talks to it.',
   '- One lesson: `systemctl restart` returns before the kubelet is Ready.',

@@ -47,6 +47,8 @@ for (const [text, order] of [
   [fence('kubectl get nodes\n# now enable the firewall by hand'), 'enable the firewall'],
   [`The kubelet needs:${fence('maxPods: 5', '')}`, 'maxPods'],
   [`## Workers${fence('ssh worker-1 reboot')}`, '## Workers'],
+  [`## Workers${fence('talosctl upgrade -n worker-1')}`, '## Workers'],
+  [`Check the kernel on all workers:${fence('sudo reboot')}`, 'all workers'],
 ])
   test(`asks about ${order} in ${JSON.stringify(text)}`, () => assert.match(shownBy(STEPS + text).join(), order));
 

@@ -64,6 +64,7 @@ export function addsToCommands(session: Session, simulated: Simulated, mention: 
   if (hasFurtherCommand(session, simulated, mention, words)) return true;
   if (COMMENTARY.has(label.reason)) return false;
   if (label.kinds !== undefined || label.reason === 'not understood' || text.length === MAX_PHRASE) return true;
+  if (says(words, 'past') && !isImperative(words) && !ORDER.test(words)) return false;
   const isDescription = isStatement(words);
   if (paceOf(text, 2) === 2 && !isDescription && !CONSEQUENCE.test(words)) return true;
   const isDone = (kind: Kind): boolean => isSimulated(session, simulated, [kind], text, label);

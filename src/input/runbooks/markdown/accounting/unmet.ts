@@ -3,9 +3,9 @@ import { isOnlyName } from '../../commands/steps.js';
 import { overlaps } from '../../readings/guesses.js';
 import type { FileSpan } from '../../runbook.js';
 import { kindsNamed } from '../disruptions.js';
-import { selectedNodes } from '../prose/orders.js';
-import { namedTarget, paceOf, withoutPace } from '../prose/targets.js';
-import { isFiller, isStatement, VERBS } from '../prose/vocabulary.js';
+import { selectedNodes, selectsNoNodes } from '../prose/orders.js';
+import { namedTarget, paceOf } from '../prose/targets.js';
+import { componentPattern, isFiller, isStatement, VERBS } from '../prose/vocabulary.js';
 import { COMMAND, type Sentence } from '../sentences.js';
 import { type Excerpt, keyOf, MAX_PHRASE, type Session, slice, textOf } from '../session.js';
 import { acts } from '../surroundings.js';
@@ -16,6 +16,9 @@ import { FAILURE, type Reason, SKIPS } from './labels.js';
 import { ask } from './leftovers.js';
 import type { Request } from './requests.js';
 import { isRun, isSimulated, type Simulated, worksOn } from './simulated.js';
+
+/** As in "They get the same treatment", but not "They have the same hardware". */
+const SAME_WORK = /(?<!\b(?:have|has|on|at|in|runs?|shows?|reports?) )\bthe same\b/i;
 
 /** The nodes that a phrase selects. "Each node" means those of its section, and `--var NODE` narrows a role. */
 function nodesIn({ inventory, givenNodes }: Session, phrase: string, { scope }: Request): readonly string[] {
@@ -36,7 +39,10 @@ const reasonOf = ({ labels }: Session, { sentence }: Request): Reason => labels.
 
 function isCarriedOut(session: Session, simulated: Simulated, request: Request, order: string): boolean {
   const { orders, commands, introduces, isSummary, sentence, scope } = request;
-  if (order.includes(COMMAND) || (introduces && order === orders.at(-1))) return true;
+  if (order.includes(COMMAND)) return true;
+  // No command of the runbook stands for what someone else is asked to do.
+  if (says(sentence.words, 'delegating') && sentence.words.includes(` to ${order}`) && !/[:：]$/.test(sentence.words)) return false;
+  if (introduces && order === orders.at(-1)) return true;
   const kinds = kindsNamed(order);
   const verb = VERBS.find(({ words }) => order.search(words) === 0);
   if (verb && session.inferred.get(keyOf(sentence.at))?.actions.includes(verb.action)) return true;
@@ -51,7 +57,8 @@ function isCarriedOut(session: Session, simulated: Simulated, request: Request, 
   const isRestated = isSummary || verb?.action === 'upgrade' || kinds.length > 0;
   const code = isRestated ? simulated.code : textOf(commands);
   const isCommanded = verb !== undefined && !['other', 'patch'].includes(verb.action) && verb.command.test(code);
-  return isCommanded || sharesWord(order, code);
+  const components = verb?.action === 'restart' ? (order.toLowerCase().match(componentPattern()) ?? []) : [];
+  return (isCommanded && components.every((component) => code.includes(component))) || sharesWord(order, code);
 }
 
 /** Whether a remark is about a command: as its subject, as another form of a step, or as a restart, which much software does by itself. */
@@ -77,8 +84,9 @@ function unmetCommands(session: Session, simulated: Simulated, request: Request)
 /** Whether a sentence gives work to a node that has no step. A single node after "on" may only be where kubectl is typed. */
 function leavesNodeOut(session: Session, simulated: Simulated, request: Request): boolean {
   const { sentence, orders, permitted, commands } = request;
-  const isLeadIn = !isStatement(sentence.words) && commands.some(({ text }) => acts(text));
-  const isRepetition = says(sentence.words, 'repeat', 'ownSteps') || /\bthe same\b/i.test(withoutPace(sentence.words));
+  const acting = textOf(commands.filter(({ text }) => acts(text)));
+  const isLeadIn = acting !== '' && !isStatement(sentence.words) && !selectsNoNodes(sentence.words, acting, session.inventory);
+  const isRepetition = says(sentence.words, 'repeat', 'ownSteps') || SAME_WORK.test(sentence.words);
   if (orders.length === 0 && !isLeadIn && !isRepetition) return false;
   // A drain moves pods to other nodes, and does no work there.
   const drains = /\bdrain /.test(textOf(commands));
@@ -87,7 +95,7 @@ function leavesNodeOut(session: Session, simulated: Simulated, request: Request)
     .join(', ');
   const nodes = nodesIn(session, phrase, request);
   if (nodes.length === 1 && commands.length > 0 && says(phrase, 'place', 'login')) return false;
-  const commanded = namedTarget(textOf(commands.filter(({ text }) => acts(text))), session.inventory)?.nodes ?? [];
+  const commanded = namedTarget(acting, session.inventory)?.nodes ?? [];
   return nodes.some((node) => !worksOn(simulated, node) && !commanded.includes(node));
 }
 

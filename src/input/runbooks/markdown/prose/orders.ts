@@ -1,7 +1,8 @@
-/** Finds the clauses of a sentence that tell the reader to change something, whether or not their verb is known. */
+/** Finds the clauses of a sentence that tell the reader to change the cluster, whether or not their verb is known. */
 import type { Inventory } from '../../../../model/inventory.js';
 import { COMMAND } from '../sentences.js';
 import { pattern, says, sourceOf } from '../words/words.js';
+import { concernsCluster, namesSystem } from './objects.js';
 import { namedTarget, paceOf, type Target, targetOf, withoutPace } from './targets.js';
 import { isFiller, isImperative, isStatement, PROHIBITION, VERBS } from './vocabulary.js';
 
@@ -14,8 +15,13 @@ const ONLY_LOOKS = startsWith(sourceOf('check', 'wait', 'notify', 'observe'));
 const NEUTRAL = startsWith(sourceOf('neutral'));
 const NO_VERB = startsWith(String.raw`(?:${sourceOf('determiner', 'preposition')}|\w+(?:[^s]s|ed|ing)\b)`);
 const VERB_AND_OBJECT = startsWith(String.raw`[a-z-]+ (?:(?:off|on|out|up|down|back) )?(?:${sourceOf('determiner')}|[/~])`);
-/** As in "Stop at the first error" and "Allow 30 minutes". */
-const SAYS_WHEN = startsWith(String.raw`\w+ (?:(?:at|if|when|unless|here)\b|\d+ ${sourceOf('hours', 'minutes', 'seconds')})`);
+/** As in "Stop at the first error" and "Give the pods a minute". */
+const SAYS_WHEN = startsWith(
+  String.raw`(?:\w+ (?:at|if|when|unless|here)\b|stop\W*$|(?:allow|give|let) .*\b(?:time|settle|${sourceOf('hours', 'minutes', 'seconds')}))`,
+);
+/** As in "All nodes must be Ready" and "They have the same hardware". */
+const STATE = /\b(?:(?:must|should|to)(?: \w+)? (?:be|have|run|show|report|stay|remain)|have|(?:you|we) need|ready|healthy)\b/i;
+const FURTHER_OBJECT = startsWith(String.raw`(?:${sourceOf('determiner')} (?:\S+ )?)?\S+$`);
 const PASSIVE = /\b(?:be|been|get) (?:\w+ly )?(?:\w+ed|set|reset|run|put|done|taken|shut|made|written|rebuilt|off)\b/i;
 
 /** Undefined for a phrase that means no particular nodes, such as "the node". */
@@ -34,13 +40,14 @@ function hasVerbAndObject(clause: string, inventory: Inventory): boolean {
   return hasObject && !NO_VERB.test(clause) && (isImperative(clause) || !isStatement(clause));
 }
 
-/** As in "Every node needs new rules" and "Swap must be turned off". A state of health is waited for, and is no work. */
-function isObligation(clause: string, inventory: Inventory): boolean {
-  if (!says(clause, 'obligation') || says(clause, 'not')) return false;
-  if (PASSIVE.test(clause) || clause.includes(COMMAND)) return true;
-  const infinitive = new RegExp(`${sourceOf('obligation')}(?: to)? (.*)`, 'i').exec(clause)?.[1] ?? '';
-  if (/ to /.test(clause) && hasVerbAndObject(infinitive, inventory) && !ONLY_LOOKS.test(infinitive)) return true;
-  return selectedNodes(clause, inventory) !== undefined && !says(clause, 'healthy', 'running', 'observe');
+/** As in "Every node needs new rules" and "Swap must be turned off". A state is a precondition, and no work. */
+function isObligation(clause: string, inventory: Inventory, earlier: string): boolean {
+  const [subject = '', duty] = clause.split(pattern('obligation'));
+  if (duty === undefined || says(clause, 'not')) return false;
+  if (PASSIVE.test(clause) || clause.includes(COMMAND)) return concernsCluster(clause, inventory, earlier, subject);
+  const infinitive = duty.replace(/^(?: to)? /, '');
+  if (/ to /.test(clause) && hasVerbAndObject(infinitive, inventory) && isOrder(infinitive, inventory, { earlier })) return true;
+  return selectedNodes(clause, inventory) !== undefined && !STATE.test(clause) && !says(clause, 'running', 'observe');
 }
 
 /** A phrase without a subject that says where something is done, as in "Flush iptables on all workers". */
@@ -57,18 +64,51 @@ const lacksSubject = (clause: string): boolean =>
 const statesOnlyPace = (clause: string): boolean =>
   paceOf(clause, 2) !== undefined && isFiller(withoutPace(clause).replace(/^(?:do|take|handle|process)\b/i, ''));
 
-/** `needsObject`: the text is a title or a cell, where "Upgrade planning" is a noun. `isWhole`: the clause is all of its sentence. */
-function isOrder(clause: string, inventory: Inventory, needsObject: boolean, isWhole: boolean): boolean {
-  if (ONLY_LOOKS.test(clause) || SAYS_WHEN.test(clause) || says(clause, 'paperwork', 'ownSteps')) return false;
-  if (statesOnlyPace(clause)) return false;
-  if (NEUTRAL.test(clause))
-    return clause
-      .split(' to ')
-      .slice(1)
-      .some((purpose) => startsWithVerb(purpose) && isOrder(purpose, inventory, needsObject, false));
-  if (hasVerbAndObject(clause, inventory) || isObligation(clause, inventory) || placesWork(clause, inventory)) return true;
+interface Position {
+  /** The words of the sentence before the clause. */
+  readonly earlier: string;
+  /** The text is a title or a cell, where "Upgrade planning" is a noun. */
+  readonly needsObject?: boolean;
+  /** The clause is all of its sentence. */
+  readonly isWhole?: boolean;
+}
+
+function hasFormOfOrder(clause: string, inventory: Inventory, { needsObject, isWhole }: Position): boolean {
+  if (/^(?:have|get) /i.test(clause)) return says(clause, 'changing') && namesSystem(clause, inventory) && !clause.includes(' to ');
+  if (ONLY_LOOKS.test(clause) || NEUTRAL.test(clause)) return false;
+  if (hasVerbAndObject(clause, inventory) || placesWork(clause, inventory)) return true;
   if (needsObject) return startsWithVerb(clause) && selectedNodes(clause, inventory) !== undefined;
-  return startsWithVerb(clause) || (isWhole && lacksSubject(clause));
+  return startsWithVerb(clause) || (isWhole === true && lacksSubject(clause));
+}
+
+function isOrder(clause: string, inventory: Inventory, position: Position): boolean {
+  if (SAYS_WHEN.test(clause) || says(clause, 'ownSteps') || statesOnlyPace(clause)) return false;
+  if (!ONLY_LOOKS.test(clause) && !NEUTRAL.test(clause) && isObligation(clause, inventory, position.earlier)) return true;
+  return hasFormOfOrder(clause, inventory, position) && concernsCluster(clause, inventory, position.earlier);
+}
+
+/** The clause if it is an order, or else one within it, as in "Ask Bob to wipe the disk" and "Log in to delete the volumes". */
+function orderIn(clause: string, inventory: Inventory, position: Position): string | undefined {
+  if (isOrder(clause, inventory, position)) return clause;
+  const mayHavePurpose = says(clause, 'delegating') || NEUTRAL.test(clause) || hasFormOfOrder(clause, inventory, position);
+  const purposes = mayHavePurpose && !SAYS_WHEN.test(clause) && !says(clause, 'ownSteps') ? clause.split(' to ').slice(1) : [];
+  return purposes.find((purpose) => isOrder(purpose, inventory, { earlier: '', needsObject: position.needsObject === true }));
+}
+
+/** Whether a clause only looks, does paperwork or describes a state, and so says nothing about the nodes of any work. */
+function isAside(clause: string, inventory: Inventory): boolean {
+  if (ONLY_LOOKS.test(clause) || SAYS_WHEN.test(clause) || says(clause, 'past') || /^if (?:not|so)$/i.test(clause)) return true;
+  if (hasFormOfOrder(clause, inventory, { earlier: '' }) && !STATE.test(clause)) return says(clause, 'paperwork');
+  const isAboutWork = says(clause, 'changing', 'following', 'step') || /^(?:this|these|it)\b|\bcommands?\b|\bdone\b/i.test(clause);
+  return (isStatement(clause) || STATE.test(clause)) && !isAboutWork;
+}
+
+/** Whether a sentence leaves the nodes of the commands below it alone: it is a precondition, or an aside above commands that name theirs. */
+export function selectsNoNodes(words: string, commands: string, inventory: Inventory): boolean {
+  const { orders, permitted } = ordersIn(words, inventory, false);
+  const clauses = permitted.filter((clause) => !isFiller(namedTarget(clause, inventory)?.rest ?? clause) || clause === permitted[0]);
+  if (orders.length > 0 || words.includes(COMMAND) || !clauses.every((clause) => isAside(clause, inventory))) return false;
+  return STATE.test(words) || namedTarget(commands, inventory) !== undefined;
 }
 
 /** Whether the verbs after a link belong to the clause before it, as in "Never drain, cordon or reboot it" and "It will stop and start". */
@@ -94,6 +134,8 @@ export function ordersIn(words: string, inventory: Inventory, needsObject: boole
   const permitted: string[] = [];
   /** The open clause whose verbs are not for the reader to carry out. */
   let governing: string | undefined;
+  /** That of the order before, if its object was paperwork. */
+  let verb: string | undefined;
   for (let index = 0; index < parts.length; index += 2) {
     const written = parts[index]!.replace(OPENING, '');
     const clause = written.replace(TO_READER, '').replace(OPENING, '');
@@ -102,8 +144,13 @@ export function ordersIn(words: string, inventory: Inventory, needsObject: boole
     if (!isForbidden && clause !== '') permitted.push(clause.split(PROHIBITION, 1)[0]!);
     if (governing !== undefined) continue;
     const own = isForbidden ? '' : clause.split(PROHIBITION, 1)[0]!;
-    const isCommanded = isOrder(own, inventory, needsObject, parts.length === 1);
-    if (isCommanded) orders.push(own);
+    const position = { earlier: parts.slice(0, index).join(''), needsObject, isWhole: parts.length === 1 };
+    // A further object, as in "Update the ticket and the firmware".
+    const isObject = verb !== undefined && /and|,/.test(parts[index - 1]!) && FURTHER_OBJECT.test(own) && !startsWithVerb(own);
+    const order = orderIn(isObject ? `${verb} ${own}` : own, inventory, position);
+    if (order !== undefined) orders.push(order);
+    const isCommanded = order !== undefined || hasFormOfOrder(own, inventory, position);
+    if (!isObject) verb = isCommanded && order === undefined ? own.split(' ', 1)[0] : undefined;
     const isSubordinate = written.search(pattern('preposition')) === 0;
     if (PROHIBITION.test(clause) || (!isCommanded && !isSubordinate && isStatement(clause))) governing = clause;
   }

@@ -86,7 +86,7 @@ export function gatesIn(text: string): GateName[] {
 
 /** Verbs that start an instruction, whether or not it changes the cluster. */
 const IMPERATIVE = new RegExp(
-  String.raw`^\W*(?:(?:then|now|first|next|finally|please|always|also|just|simply|again|and|[a-z]+ly),? )*(?:re-?)?(?:${sourceIn(en.imperative).replaceAll(String.raw`\b`, '')})(?![\w-])`,
+  String.raw`^\W*(?:(?:then|now|first|next|finally|please|always|also|just|simply|again|and|[a-z]+ly),? )*(?!restart counts?\b)(?:re-?)?(?:${sourceIn(en.imperative).replaceAll(String.raw`\b`, '')})(?![\w-])`,
   'i',
 );
 const SUBORDINATE =
