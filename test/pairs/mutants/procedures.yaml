@@ -151,4 +151,79 @@ development:
   - { repository: xcl520-GIT/k8s-ha-cluster-lab, commit: 3a3030ea200f47ffde658f47281f31979910281e, format: shell, path: scripts/drills/04-scheduling-metrics-quota.sh }
   - { repository: yduchesne/k8s_admin, commit: d2da540befa5b0350f409a5bd6dca7e73be58614, format: shell, path: upgrade-worker.sh }
   - { repository: yuxiaobo96/kubeadm-upgrade, commit: ac8048eaa1b5abc713b05253c045ecc0391baeb4, format: markdown, path: content/kubeadm-upgrade-step.md }
-frozen: []
+frozen:
+  - { repository: 0xhalil/cka-simulator, commit: e286e21e2dd83c66f8f160fdd3e6afbe98af98c3, format: shell, path: simulator/questions/upgrade-worker/solve.sh }
+  - { repository: Annie868/kubernetes-from-ground-up, commit: ab6c46a9ac987f54a1cba75c24c986274452ec9c, format: markdown, path: 03_node-maintenance.md }
+  - { repository: AyeChanHtunNaing/CKA-learning, commit: fc7736da5b82377db20dcd65249a921717dea0ac, format: markdown, path: Cluster-Maintenance/README.md }
+  - { repository: Ayush-Gala/k8s-experiments, commit: 601259521c0df8f63f883a4b2924085e0713784c, format: shell, path: scripts/simulate-node-failure.sh }
+  - { repository: Beastlex/kubeadm-upg, commit: 5b775af92061e17fb73658ab92018dc38c6341ec, format: ansible, path: upgrade_1_19-1_20.yml }
+  - { repository: Belorq/Ansible-kubernetes, commit: 0fa6ecddab63578fafde9222f69253269df81b98, format: ansible, path: upgrade.yml }
+  - { repository: BokunL/kubernetes, commit: b4e26431800539b7cbb4f98627583e8aff3b468f, format: markdown, path: upgrade_cluster.md }
+  - { repository: GestaltCaius/cka, commit: f2578afecc8e73e1762d6f6d9da60644b0cf1bce, format: markdown, path: course/upgrade_cluster.md }
+  - { repository: GlueOps/GlueKube, commit: 80425a83c6b914250ed7e9fb6bc76b08458dd749, format: ansible, path: ansible/playbooks/upgrade-cluster.yaml }
+  - { repository: IrrelevantElephant/homelab, commit: 222aa7be4317061326a8983b8124bd4d63c8956b, format: shell, path: scripts/upgrade-node.sh }
+  - { repository: J33r0/projet-cloud-virt, commit: 2063c7b3657d13aa5ec29010d9823a3b97b472cc, format: ansible, path: ansible/playbooks/upgrade-k3s.yaml }
+  - { repository: Kelyunice/kubernetes-installation-kubeadm, commit: 0d1926a15c5f37e23def8a59021fcc5d61c1ca68, format: shell, path: kubeadm_upgrade_master.sh }
+  - { repository: KptnKMan/rak8s, commit: 4173c8dd343456262b000ab778f955084571f82d, format: ansible, path: cluster_upgrade.yml }
+  - { repository: Muthukumar-Subramaniam/k8s-learning-path, commit: b89163410692c627ba8cb930ee1d403020e5fa8f, format: shell, path: k8s-workshop/k8s-cluster-upgrade.sh }
+  - { repository: MyeoungDev/cka-certification, commit: 95ffdb4d08f2039793245aba1baa819afab24b9e, format: markdown, path: "section6/Lecture144 - Cluster Upgrade Process.md" }
+  - { repository: Nathan-lea/k3s-ops, commit: 96505a79b121808c8598c951e96ac9ba6ec3906c, format: markdown, path: docs/k3s-cross-minor-1.30-1.31-runbook.md }
+  - { repository: NeotericTechnologies/ansible-k3s-cluster, commit: c9f5611f167dada0f308f0d05e9d9e375bfad502, format: ansible, path: ansible/playbooks/site.yml }
+  - { repository: Pheonix-Hotel-Reservation/pheonix-booking-infra-repo, commit: b61774224eb98faebe0af54aa47919359ec6e050, format: ansible, path: ansible/upgrade-k8s-to-1.34.yml }
+  - { repository: Seiya-Nakagawa/infra-oci, commit: 6dfd427ebaba86d8300285eb0f67f1efcb172eaf, format: shell, path: ansible/roles/kubernetes/files/k8s-patch-upgrade.sh }
+  - { repository: SuchanMadhikarmi/kubernetes-zero-to-production, commit: aaef2c839380b3b6a9ac52564bc1b9c84992c4ba, format: markdown, path: labs/lab-37-cluster-upgrades-and-maintenance.md }
+  - { repository: TomJennyDev/cka-labs, commit: b3e28426eac150dbd53167b5d3091f9cae28ad53, format: markdown, path: labs/30-kubeadm-upgrade/SOLUTION.md }
+  - { repository: TusharSariya/aws-account-infra, commit: fe2d9a1299aa416d817339b9d4850839bb5d7c86, format: ansible, path: ansible/playbooks/maintenance.yml }
+  - { repository: aditya109/journey-CKA, commit: f0f8962b8aaaae9596e01722ad8de0eca2d86b03, format: markdown, path: "Cluster Maintenance/README.md" }
+  - { repository: andrelair-platform/minicloud-ansible, commit: deab1aff519d9fb07c164a9ca6958f47f73026f9, format: ansible, path: playbooks/cilium-migration.yml }
+  - { repository: anfedimo/anfedimo-cka, commit: eee627820308617ee27e022166c581944fda3dbb, format: markdown, path: upgrade-kubernetes.md }
+  - { repository: anooptechie/kubeadm-ha-lab, commit: c0e3afa010d17f3b107e4feb0839993e1df6463e, format: ansible, path: ansible/upgrade.yml }
+  - { repository: anouarharrou/The-Ultimate-CKA-Guide, commit: e1b16ccefc977372cdebd3c2a2e02afb5f8ee21d, format: markdown, path: "My Note/Kubernetes Cluster Upgrade Guide Via Kubeadm.md" }
+  - { repository: arigsela/kubernetes, commit: 856afde0df8759f0ca7647c40d387889e58e35f0, format: ansible, path: ansible/playbooks/patch.yml }
+  - { repository: bluehatlab/AAP-Kubernetes, commit: ffc385b5fa96cf376b84f83da7ab2d4ed78ea2a4, format: ansible, path: playbooks/main.yml }
+  - { repository: cedadev/k8s-ansible, commit: baf6bdfb4b0ecc3601df9efd574c89e847f5c254, format: ansible, path: cluster_configure.yml }
+  - { repository: codewithmuh/cka-course, commit: b18c8e0dc5564c27869705dd690ed2ca02c58338, format: markdown, path: cheatsheets/cka-cheatsheet.md }
+  - { repository: corrupt952/home, commit: cefbb418ae903fa42ad9640936f9a0ac363c0159, format: markdown, path: docs/kubernetes/upgrade.md }
+  - { repository: delta10/automated-kubernetes, commit: 16dc2c4486c208e6612dae1d1626d825e2608de5, format: ansible, path: ansible/upgrade.yml }
+  - { repository: drewgle/k8s-homelab, commit: 99ec152a10edb592230beffb66d181ee1a1baf7a, format: ansible, path: infrastructure/ansible/playbooks/flatcar/update.yml }
+  - { repository: eatmore01/kube-deploy, commit: 5598e36ae3f3c50a80ae7ecdf5192aefbc5b631b, format: ansible, path: upgrade-cluster.yml }
+  - { repository: ederherrero/cka-certification-lab, commit: 3d85c6ae3517274cc1b97e12aeccbe828c7910eb, format: markdown, path: labs/01-cluster-architecture.md }
+  - { repository: edikoo/Ansible-KubeadmCluster-update, commit: b639c03f034bd1ce227111a20b5b07ad32bff759, format: ansible, path: playbooks/cluster_upgrade.yml }
+  - { repository: eduflornet/cka-study-guide, commit: 2a14c4abc222a05e7067ae6d3c11f60800569e8b, format: markdown, path: src/exercises/cka-kodekloud/06-Cluster-Maintenance/02-Cluster_upgrade_process.md }
+  - { repository: espresso-software/homelab-cluster-setup, commit: 8c46fd3a0dedf01e443ba8ef128517e775b1e085, format: ansible, path: patch-cluster.yml }
+  - { repository: feminofsky/Ansible-playground, commit: 915622aa894af5b573866cd519db7d986cc142e5, format: ansible, path: playbooks/update.yml }
+  - { repository: fernandomullerjr/cka-certified-kubernetes-administrator, commit: b9fff45650bde9bd5bdfce623b98ac576b5d01b9, format: markdown, path: Secao6-Cluster-maintenance/126-Cluster-Upgrade-Process.md }
+  - { repository: fuzzyqbit/rke2-bootc, commit: fc2ec868e89f58f47358a8c41bfd0286d9e7f332, format: ansible, path: ansible/rolling-update.yml }
+  - { repository: g-gaston/eks-d-in-place-upgrade, commit: 86b684dbada77b4f3829356ba69f8157b5dbb19a, format: shell, path: upgrade_first_cp.sh }
+  - { repository: gslongo/cka-exam-preparation-french, commit: 309ea14930699eb3a3c059552709d068de64a6c1, format: markdown, path: 00-cheatsheet.md }
+  - { repository: gulywwx/CKA-Study, commit: a57982df9516bcba3263a114c7441df90a2f467c, format: markdown, path: 01-cluster-architecture-installation-configuration.md }
+  - { repository: gvarun17/cka-study, commit: 6d2df922f2e4ff4685fd16336242c0a88aa5bb93, format: markdown, path: cheatsheets/kubeadm-upgrade.md }
+  - { repository: hrmuwanika/k8s-cluster-virtualbox, commit: f099132aca02b4fb0272beff3c5baba25888bc64, format: ansible, path: ansible/playbooks/upgrade.yml }
+  - { repository: human-gdb/rke2-upgrade, commit: 6585c440c5eebdf15bd8f9115aad1a9594ebc020, format: markdown, path: resources/rke2-airgapped-upgrade.md }
+  - { repository: huseyin4334/kubernetes-administration-cka, commit: b148fad46680831412cf4eedf013d0786325759f, format: markdown, path: cluster-maintenance/cluster-upgrade.md }
+  - { repository: jamescottrill/rpi-k8s, commit: 4cc6c0da944f0643cb2290f1e107a5939fbd0dfd, format: ansible, path: ansible/upgrade.yaml }
+  - { repository: jlehtimaki/rpi4_k8s_cluster_ansible, commit: 7010ea8d0f375ee93df745f4be662c578825a801, format: ansible, path: upgrade-cluster.yml }
+  - { repository: jonasgovaerts/home-lab, commit: 6dbba65aeeedb78833c97b3ea89bcbe7e3edb024, format: ansible, path: ansible/upgrade.yaml }
+  - { repository: jorgelon/kubernetesinmyhead.net, commit: 0c5c50365f81b2350faaf21af43695b6f2660e6f, format: markdown, path: docs/kubernetes/distributions/kubeadm/upgrade.md }
+  - { repository: jovalle/technis, commit: 71f030174b28e67d9a53afca49700bfb69e4dece, format: ansible, path: ansible/playbooks/k8s-upgrade.yaml }
+  - { repository: k8s-installer/k8s-installer, commit: 0555107200b8012faeb13d311c3f142acaa12a89, format: ansible, path: ansible/upgrade-master.yml }
+  - { repository: kevinchanaka/ansible-kubernetes-cluster, commit: 0b9cb784c72ae347f2f05b50add9b67d53bf2f36, format: ansible, path: playbooks/cluster-upgrade.yaml }
+  - { repository: korabcenaj/terraform, commit: 58141c43a4a7cbf3874b2381a4d2bc7dbe6244c2, format: ansible, path: ansible/playbooks/node-update.yml }
+  - { repository: kvcenation5/cka-study-guide, commit: 8fb19ebbb0a35fc618f367b807359df1d3b59a9a, format: markdown, path: docs/exam-tips/practice-questions.md }
+  - { repository: lai3d/kubeadm-on-aws, commit: 5dd5250de6d9c30f1fb66e14d17f7b0875f28b65, format: ansible, path: ansible/upgrade.yml }
+  - { repository: marcothuemmler/homelab-k8s, commit: 6ddfd92e14370171ec7a898fe1dd32eea9d69d14, format: ansible, path: ansible/upgrade.yml }
+  - { repository: maximepatry/k8s-homelab, commit: 94c1016b4969dda9989c53a0eb50c0122f52957e, format: markdown, path: docs/day2-operations.md }
+  - { repository: mcsrobert/homelab, commit: 20de1133601e60dbd58e7e11d85b0a2494477be5, format: ansible, path: ansible/playbooks/upgrade_apt.yaml }
+  - { repository: mehul-kubernetes/cka-exam-preparation, commit: f5e53ded2ec6447f0eab55990b8579380331d0c1, format: markdown, path: Practicales/06-ClusterManagement/03-VersionUpgrade/README.md }
+  - { repository: mppan821/kodekloud-cka-reviewer, commit: 8a6f31f4dfcc2e245210d0d2f78e4a792ffaf8b8, format: markdown, path: cluster-maintenance/README.md }
+  - { repository: mrmcmuffinz/cka-exam-prep, commit: dae1cedc8bb0159f647bba75af553a502c0243fb, format: markdown, path: exercises/17-cluster-lifecycle/assignment-2/cluster-lifecycle-homework-answers.md }
+  - { repository: neboman11/misc-utility, commit: 821da0fa2755cc8387006029be8ec3f135156ded, format: shell, path: scripts/k8s-upgrade.sh }
+  - { repository: panlm/cka, commit: c829f79ff29315b9d93dd38a5996172e29138557, format: markdown, path: upgrade-cluster/README.md }
+  - { repository: s3n-ops/k8s-flightsim, commit: 65612b21cc37a4c95484c59b5c5f675170240ffa, format: ansible, path: ansible/upgrade.yml }
+  - { repository: satishguntur/k8s-patching-ansible, commit: 99e0805d28b4c27b8408aa260cfb82410933cfa2, format: ansible, path: main.yml }
+  - { repository: smirnov-mi/k8s, commit: 3827747b8b590b0ce32dcadab4031c38c84e814b, format: markdown, path: various/upgrade_cluster.md }
+  - { repository: talisman36935/cka_notes, commit: f0b3745ea59019dcfd68de6389fca8f5accba88a, format: markdown, path: Practice-notes/notes-from-labs.md }
+  - { repository: theplatformlab/CKA-Certified-Kubernetes-Administrator, commit: 07802a403011c5a8132bd94f16df8608b989fe2f, format: markdown, path: exercises/09-kubeadm-upgrade/README.md }
+  - { repository: tiagogauziski/cka-study, commit: 5e1d38d9281df0d31625eea830493a0dab691452, format: markdown, path: 1-cluster-architecture-installation-configuration.md }
+  - { repository: troychen19/exam_cka, commit: 5d74910abb7100b615af407cee4b7df7a8df137a, format: markdown, path: ClusterMaintenance.md }
+  - { repository: zerogpm/cka-note, commit: e07196d8f956b02c964a07e18001af9dac5a1cf3, format: markdown, path: cluster-maintenance/Cluster-Upgrade-Process.md }
