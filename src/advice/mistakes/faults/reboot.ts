@@ -89,7 +89,8 @@ const isUnderstood = (wait: Wait): boolean => typeof wait.gate === 'string' || w
 
 /** A wait after the node has got pods or clients again is too late to be the missing one. */
 function faultOf(visit: Visit, { wait: named }: Found): (WaitFault & Stakes) | undefined {
-  if (named && isOnOtherNodes(named, visit.work)) return mayBeOwn(visit, named) ? undefined : tooWeak(named, visit);
+  const follows = named !== undefined && waitsIn(stretchFrom(visit, visit.work).stretch).includes(named);
+  if (follows && isOnOtherNodes(named, visit.work)) return mayBeOwn(visit, named) ? undefined : tooWeak(named, visit);
   const inTime = waitsIn(untilReopened(visit)).filter((wait) => isUnderstood(wait) && !isOnOtherNodes(wait, visit.work));
   const wait = inTime.find((one) => one === named) ?? inTime.at(-1);
   return wait ? tooWeak(wait, visit) : missing(visit);
