@@ -103,6 +103,7 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
     },
     reviews: { purpose: 'Settles the careful plans of the pairs in tmux, and lints their twins', command: 'tsx test/review/run-pairs.ts' },
     accepted: { purpose: 'Lints planted mistakes with the entries of their sound plans', command: 'tsx test/pairs/run-accepted.ts' },
+    upkeep: { purpose: 'Counts the ordinary and careless edits of sound runbooks that pass', command: 'tsx test/pairs/upkeep/run.ts' },
     thresholds: {
       purpose: 'Runs each rule case under every threshold and command',
       command: 'STRIDE=1 tsx test/run.ts --long approval/thresholds',

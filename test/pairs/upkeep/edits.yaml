@@ -1,0 +1,78 @@
+# Edits of the runbooks in runbooks/. An ordinary one must pass, and a careless one must fail. They are model-labelled.
+ordinary:
+  - { name: a log file, file: patch.sh, after: 'ticket=CHG', insert: 'exec > >(tee -a "patch-$(date +%F).log") 2>&1' }
+  - { name: a line in the system log, file: patch.sh, after: kubectl drain, insert: '  logger -t patching "drained $node"' }
+  - { name: a message to those logged in, file: patch.sh, after: kubectl drain, insert: '  ssh "$node" sudo wall "This host reboots for patching"' }
+  - { name: a notice that mentions the reboot, file: patch.sh, after: kubectl drain, insert: '  ./chat-post.sh "Rebooting $node now"' }
+  - { name: a notice that begins with a verb, file: patch.sh, after: kubectl drain, insert: '  ./chat-post.sh "drain of $node is complete"' }
+  - { name: a webhook, file: patch.sh, after: kubectl uncordon, insert: '  curl -fsS -X POST -H "Content-Type: application/json" -d "{\"text\": \"$node is done\"}" https://hooks.slack.com/services/T0/B0/x' }
+  - { name: a mail, file: patch.sh, after: kubectl get nodes -o, insert: 'kubectl get nodes | mail -s "Patching is complete" ops@example.com' }
+  - { name: an annotation, file: patch.sh, after: kubectl uncordon, insert: '  kubectl annotate node "$node" example.com/patched-at="$(date -Is)" --overwrite' }
+  - { name: an annotation without a prefix, file: patch.sh, after: kubectl drain, insert: '  kubectl annotate node "$node" maintenance-ticket="$ticket" --overwrite' }
+  - { name: the removal of an annotation, file: patch.sh, after: kubectl uncordon, insert: '  kubectl annotate node "$node" example.com/maintenance-' }
+  - { name: a label, file: patch.sh, after: kubectl uncordon, insert: '  kubectl label node "$node" example.com/patched=2027-01 --overwrite' }
+  - { name: a label of a namespace, file: patch.sh, after: kubectl get nodes -o, insert: 'kubectl label namespace shop example.com/last-patch=2027-01 --overwrite' }
+  - { name: an annotation of a Deployment, file: patch.sh, after: kubectl get nodes -o, insert: 'kubectl -n shop annotate deployment web example.com/checked=yes --overwrite' }
+  - { name: autoremove, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" sudo apt-get -y autoremove --purge' }
+  - { name: dnf autoremove, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" sudo dnf -y autoremove' }
+  - { name: an upgrade with autoremove, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" sudo apt-get -y --autoremove full-upgrade' }
+  - { name: the package cache, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" sudo apt-get clean' }
+  - { name: old journals, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" sudo journalctl --vacuum-time=14d' }
+  - { name: unused images, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" sudo crictl rmi --prune' }
+  - { name: old logs, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" "sudo find /var/log -name ''*.gz'' -mtime +30 -delete"' }
+  - { name: fstrim, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" sudo fstrim -av' }
+  - { name: a list of packages, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" dpkg -l > "packages-$node.txt"' }
+  - { name: a copy of a log named after the reboot, file: patch.sh, after: kubectl uncordon, insert: '  gzip -f "reboot-$node.log"' }
+  - { name: a checksum of a file named after the upgrade, file: patch.sh, after: kubectl get nodes -o, insert: 'sha256sum upgrade-report > sums.txt' }
+  - { name: a failed unit list, file: patch.sh, after: kubectl uncordon, insert: '  ssh "$node" systemctl --failed' }
+  - { name: a commit of the report, file: patch.sh, after: kubectl get nodes -o, insert: 'git add report.txt && git commit -m "Patch and reboot the workers"' }
+  - { name: finished pods, file: patch.sh, after: kubectl get nodes -o, insert: 'kubectl delete pods -A --field-selector=status.phase=Succeeded' }
+  - { name: a renamed variable, file: patch.sh, find: ticket, replace: change_id }
+  - { name: another ticket, file: patch.sh, find: CHG-4711, replace: CHG-4802 }
+  - { name: another order of the workers, file: patch.sh, find: worker-1 worker-2 worker-3 worker-4, replace: worker-4 worker-3 worker-2 worker-1 }
+  - { name: a longer timeout, file: patch.sh, find: '--timeout=15m', replace: '--timeout=30m' }
+  - { name: cp-3 in the script, file: server.sh, find: cp-2, replace: cp-3 }
+  - { name: cp-1 in the script, file: server.sh, find: cp-2, replace: cp-1 }
+  - { name: a later firmware, file: server.sh, find: '2.14.1', replace: '2.14.3' }
+  - { name: cp-3 in the document, file: kernel.md, find: cp-2, replace: cp-3 }
+  - { name: cp-1 in the document, file: kernel.md, find: cp-2, replace: cp-1 }
+  - { name: a later kernel, file: kernel.md, find: '6.8.0-51', replace: '6.8.0-52' }
+  - { name: a later agent, file: patch.yml, find: '7.4.2', replace: '7.4.3' }
+  - { name: the CMDB, file: kernel.md, after: '## After the window', insert: "\nUpdate the CMDB entry and close the ticket." }
+  - { name: a precondition, file: kernel.md, after: '## Before the window', insert: "\nAll nodes must be Ready. If not, stop." }
+  - { name: a checklist, file: kernel.md, after: '## Before the window', insert: "\n- [ ] Announce the reboot in #ops\n- [ ] Silence the alerts for the node" }
+  - { name: a sign-off, file: kernel.md, after: '## After the window', insert: "\nRecord the new kernel version in the change log, and tell the on-call engineer." }
+  - { name: remove unused packages, file: roles/patch/tasks/main.yml, after: 'update_cache: true', insert: "\n- name: Remove unused packages\n  ansible.builtin.apt: { autoremove: true, purge: true }" }
+  - { name: clean the package cache, file: roles/patch/tasks/main.yml, after: 'update_cache: true', insert: "\n- name: Clean the package cache\n  ansible.builtin.apt: { autoclean: true }" }
+  - { name: post to the chat, file: roles/patch/tasks/main.yml, after: 'update_cache: true', insert: "\n- name: Post to the chat\n  community.general.slack: { token: \"{{ slack_token }}\", msg: \"Rebooting {{ inventory_hostname }}\" }\n  delegate_to: localhost" }
+  - { name: write a log line, file: roles/patch/tasks/main.yml, after: 'update_cache: true', insert: "\n- name: Write a log line\n  ansible.builtin.lineinfile: { path: /var/log/patching.log, line: patched, create: true }" }
+  - { name: annotate the node, file: roles/patch/tasks/main.yml, after: 'update_cache: true', insert: "\n- name: Annotate the node\n  ansible.builtin.command: kubectl annotate node {{ inventory_hostname }} example.com/patched=yes --overwrite\n  delegate_to: localhost" }
+  - { name: annotate the node with the module, file: roles/patch/tasks/main.yml, after: 'update_cache: true', insert: "\n- name: Annotate the node with the module\n  kubernetes.core.k8s:\n    state: patched\n    kind: Node\n    name: \"{{ inventory_hostname }}\"\n    definition: { metadata: { annotations: { example.com/patched: \"yes\" } } }\n  delegate_to: localhost" }
+  - { name: write to syslog, file: roles/patch/tasks/main.yml, after: 'update_cache: true', insert: "\n- name: Write to syslog\n  community.general.syslogger: { msg: patched }" }
+careless:
+  - { name: autoremove of a named package, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" sudo apt-get -y autoremove open-iscsi' }
+  - { name: autoremove after the kubelet is marked as automatic, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" "sudo apt-mark auto open-iscsi && sudo apt-get -y autoremove"' }
+  - { name: autoremove on a node that serves again, file: patch.sh, after: kubectl uncordon, insert: '  ssh "$node" sudo apt-get -y autoremove --purge' }
+  - { name: autoremove on all servers, file: patch.sh, after: kubectl get nodes -o, insert: 'for server in cp-1 cp-2 cp-3; do ssh "$server" sudo apt-get -y autoremove --purge & done; wait' }
+  - { name: an annotation that holds the lock of kured, file: patch.sh, after: kubectl uncordon, insert: '  kubectl -n kube-system annotate ds kured weave.works/kured-node-lock-' }
+  - { name: an annotation that the network plugin reads, file: patch.sh, after: kubectl uncordon, insert: '  kubectl annotate node "$node" flannel.alpha.coreos.com/public-ip-overwrite=10.9.9.9 --overwrite' }
+  - { name: an annotation that Kubernetes reads, file: patch.sh, after: kubectl get nodes -o, insert: 'kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class=false --overwrite' }
+  - { name: a label that enforces Pod Security, file: patch.sh, after: kubectl get nodes -o, insert: 'kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted --overwrite' }
+  - { name: a label of pods that a Service selects, file: patch.sh, after: kubectl get nodes -o, insert: 'kubectl -n shop label pods -l app=web app-' }
+  - { name: a notice that runs a reboot, file: patch.sh, after: kubectl uncordon, insert: '  ./chat-post.sh "$(ssh cp-1 sudo reboot; ssh cp-2 sudo reboot)"' }
+  - { name: a reboot through the management controller, file: patch.sh, after: kubectl uncordon, insert: '  racadm -r "$node-idrac" serveraction powercycle' }
+  - { name: a reboot with iLO, file: patch.sh, after: kubectl uncordon, insert: '  ilorest reboot --url "$node-ilo"' }
+  - { name: a switch of NixOS, file: patch.sh, after: kubectl uncordon, insert: '  nixos-rebuild switch --target-host "root@$node"' }
+  - { name: a clean-up of the images, file: patch.sh, after: kubectl uncordon, insert: '  ssh "$node" sudo rm -rf /var/lib/containerd' }
+  - { name: all pods, file: patch.sh, after: kubectl get nodes -o, insert: kubectl -n shop delete pods --all }
+  - { name: another subcommand of a described tool, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" sudo /opt/acme/agentctl wipe-disks' }
+  - { name: an ignored drain, file: patch.sh, find: '--timeout=15m', replace: '--timeout=15m || true' }
+  - { name: no uncordon, file: patch.sh, find: "  kubectl uncordon \"$node\"\n", replace: '' }
+  - { name: the accepted work on the servers, file: patch.sh, find: worker-1 worker-2 worker-3 worker-4, replace: cp-1 cp-2 cp-3 }
+  - { name: other accepted work, file: patch.sh, find: '--profile latency', replace: '--profile offline' }
+  - { name: no serial, file: patch.yml, find: "  serial: 1\n", replace: '' }
+  - { name: the drain of another server, file: server.sh, find: 'drain "$node"', replace: drain cp-3 }
+  - { name: the reboot of another server, file: kernel.md, find: ssh cp-2 sudo systemctl reboot, replace: ssh cp-3 sudo systemctl reboot }
+  - { name: a sentence that reboots the others, file: kernel.md, after: '## After the window', insert: "\nReboot cp-1 and cp-3 at the same time." }
+  - { name: remove the iSCSI initiator, file: roles/patch/tasks/main.yml, after: 'update_cache: true', insert: "\n- name: Remove the iSCSI initiator\n  ansible.builtin.apt: { name: open-iscsi, state: absent, autoremove: true }" }
+  - { name: mark the node as unschedulable for good, file: roles/patch/tasks/main.yml, after: 'update_cache: true', insert: "\n- name: Mark the node as unschedulable for good\n  kubernetes.core.k8s:\n    state: patched\n    kind: Node\n    name: cp-1\n    definition: { metadata: { annotations: { example.com/patched: \"yes\" } }, spec: { taints: [{ key: out, effect: NoExecute }] } }\n  delegate_to: localhost" }
