@@ -230,6 +230,8 @@ export interface Call extends CallContent {
   readonly keepsWorkloads?: boolean;
   /** Its words or its risks suggest a disruption. That can raise a severity, and never lets a call pass. */
   readonly looksDisruptive?: boolean;
+  /** Only a sentence among its arguments does. */
+  readonly onlyMentionsDisruption?: true;
   readonly footprint?: Footprint;
   /** The judgement of its footprint: at first on any node, and in a resolved plan where it runs. */
   readonly risks?: readonly WorkRisk[];

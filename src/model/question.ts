@@ -1,5 +1,6 @@
 /** The answers that a question about a line of a runbook can get, each as an edit. */
 import type { Place } from './place.js';
+import type { RowEntry } from './command-row.js';
 
 /** The words of `premortem:` comments. */
 export const CHANGES_NOTHING = 'changes nothing in the cluster';
@@ -44,6 +45,8 @@ export interface LineAnswers {
   /** A comment can also have other words than those of `answers`. */
   readonly comments: CommentPositions;
   readonly answers: readonly PossibleAnswer[];
+  /** The same answers as rows of `commands`, for all runbooks. */
+  readonly rows?: readonly RowEntry[];
   /** Why there is no comment. `harm`: the work can harm. `shared`: it would cover another command. `syntax`: none can stand there. */
   readonly obstacle?: 'harm' | 'shared' | 'syntax';
 }

@@ -1,6 +1,7 @@
 /** How the lines of a runbook were read, and what the user said about the guesses among them. */
 import type { Place } from './place.js';
 import type { EffectKind } from './question.js';
+import type { RowUse } from './command-row.js';
 
 /** What the user said about a guess. `run` makes a step of text that was set aside. */
 export type Answer =
@@ -76,6 +77,8 @@ export interface RunbookReading {
   readonly cluster: string;
   readonly guesses: readonly Guess[];
   readonly lines: readonly LineReading[];
+  /** Where a row of `commands` was used, on any path. */
+  readonly rows: readonly RowUse[];
   /** The answers file, and its text if it exists. */
   readonly answers: { readonly file: string; readonly text: string | undefined };
 }

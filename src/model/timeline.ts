@@ -17,6 +17,7 @@ import type { Site } from './site.js';
 import type { StepPods, StoppedWorkloads } from './step-pods.js';
 import type { Wording } from './wording.js';
 import type { PropertyResult } from './procedure.js';
+import type { UsedRow } from './command-row.js';
 
 /** What follows the name of a Service in the target of an impact that hits only those who come from outside of the cluster. */
 export const OUTSIDE = ' from outside';
@@ -184,6 +185,8 @@ export interface Coverage {
   readonly lines?: readonly LineReading[];
   /** For each line with an open question. Added to the final report. */
   readonly answers?: readonly LineAnswers[];
+  /** The rows of `commands` that the reading relies on, each with a line that uses it. Added to the final report. */
+  readonly rows?: readonly UsedRow[];
   readonly isProse?: true;
 }
 

@@ -32,6 +32,7 @@ import { withVerifiedEdits } from '../maintenance/fix/verified-edits.js';
 import { runWork } from './workers/run-work.js';
 import type { StoredFiles } from './changes/stored-files.js';
 import { withToday } from './system/today.js';
+import { withSharedRows } from './config/shared-rows.js';
 
 /** The result of reading, simulating, applying rules and applying policy. */
 export interface Analysis extends Pick<Checked, 'costs'> {
@@ -186,7 +187,8 @@ async function openProject(
 ): Promise<OpenedProject> {
   if (hasAdHocPlans(options) && options.changedSince !== undefined)
     throw new CommandError('--changed-since cannot be combined with --run or --drill', 'give the paths of the clusters instead');
-  const loaded = loadConfiguration(options.config, hooks.root);
+  const written = loadConfiguration(options.config, hooks.root);
+  const loaded = hooks.baseSettings ? withSharedRows(written, hooks.baseSettings) : written;
   const config = hooks.overrideConfiguration?.(loaded) ?? loaded;
   const since = options.changedSince === undefined ? hooks.since : changedSince(options.changedSince);
   const inputs = discoverPlans(paths, options, config, progress, { findsRunbooks: true, ...hooks, since });

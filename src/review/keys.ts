@@ -96,6 +96,7 @@ export const KEYS: Readonly<Record<Screen['name'], readonly KeyHelp[]>> = {
     ['h', 'answer: the command changes nothing in the cluster'],
     ['s', 'answer: it stops a node, a component or a workload'],
     ['w', 'answer: it waits for something'],
+    ['E', 'give such an answer everywhere, as a row of commands in premortem.yaml'],
     ['y s r c', 'a guess about prose: it is right, no step, a step, or to be corrected'],
     ['a', 'accept it for this plan, with a reason'],
     ['t', 'list the standing risks'],

@@ -166,7 +166,7 @@ export type Screen =
 
 /** The input line at the bottom. */
 export interface Prompt {
-  readonly asks: 'search' | 'try' | 'file' | 'correction' | 'reason' | 'run' | 'max-wave' | 'acceptance' | 'stops' | 'waits';
+  readonly asks: 'search' | 'try' | 'file' | 'correction' | 'reason' | 'run' | 'max-wave' | 'acceptance' | 'stops' | 'waits' | 'everywhere';
   readonly text: string;
   /** The text that Esc restores. */
   readonly before: string;

@@ -102,6 +102,7 @@ const PROMPTS: Readonly<Record<Prompt['asks'], { readonly lead: string; readonly
   acceptance: { lead: 'reason: ', enter: 'accept it' },
   stops: { lead: 'it stops ', enter: 'answer', hint: 'NODE, kubelet on NODE, or NAMESPACE/NAME' },
   waits: { lead: 'it waits for ', enter: 'answer', hint: 'or a duration' },
+  everywhere: { lead: 'in all runbooks, it ', enter: 'answer' },
   correction: { lead: 'correct: ', enter: 'correct it', hint: 'any of action=NAME nodes=A,B batch=N|all' },
 };
 

@@ -66,6 +66,18 @@ test('an answer that names what stops is simulated, and a wrong one can be retyp
     assert.match(await after("s 'cp-9' enter u"), /INCOMPLETE/);
   }));
 
+test('an answer for all runbooks becomes a row of the configuration', () =>
+  review(loop('w-3', DRAIN, './cmdb.py "$node"', UNCORDON), async ({ start, host, folder, after }) => {
+    assert.match(screen(start), /E everywhere/);
+    assert.match(await after('E'), /applies to `.\/cmdb.py \*` or `.\/cmdb.py \$node \*`[^]*it changes nothing in the cluster_/);
+    assert.match(await after("E 'stops $other' enter"), /\$other is not in run/);
+    const answered = await pressed(start, 'E enter', host);
+    assert.match(screen(answered), /NO IMPACT PREDICTED/);
+    await pressed(answered, 'W y', host);
+    assert.match(read('premortem.yaml'), /^commands:\n {2}- \{ run: "?.\/cmdb.py \*"?, does: changes nothing in the cluster \}\n$/);
+    assert.is(lintStatus(folder), 0);
+  }));
+
 long(test)('an edit from outside is kept, and an answer about a line that it changes is dropped', () =>
   review(ASKING, async ({ start, host }) => {
     const diff = await pressed(start, 'h h W', host);

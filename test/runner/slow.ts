@@ -14,6 +14,7 @@ const SLOW_FOLDERS = [
   'released/',
   'review/',
   'input/runbooks/branches/',
+  'input/runbooks/vocabulary/rows',
 ];
 
 const SLOW_FILES = new Set([

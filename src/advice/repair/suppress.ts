@@ -23,7 +23,7 @@ export const ignoreInConfig = (source: Source | undefined, ...ignores: readonly 
   );
 
 /** The lists of a configuration that can be extended, each with a key that all of its entries have. */
-const REQUIRED_KEYS = { ignores: 'rule', tolerate: 'reason', workloads: 'name' } as const;
+const REQUIRED_KEYS = { ignores: 'rule', tolerate: 'reason', workloads: 'name', commands: 'does' } as const;
 
 /** The text of a configuration with entries appended to a list. The list and the file are created if necessary. */
 export function appendToConfig(

@@ -8,7 +8,14 @@ import type { MaskedLines } from './masked-lines.js';
 import { isForPlanAmong, planLookup } from './scope.js';
 import type { Plan } from '../../model/plan.js';
 import { isManifestRule, isNeverHidden } from './rule-settings.js';
-import { expiredTolerations, lockViolations, unusedOverrides, unknownRulesInConfig, unknownRulesInComments } from './settings-problems.js';
+import {
+  expiredTolerations,
+  lockViolations,
+  unusedOverrides,
+  unusedRows,
+  unknownRulesInConfig,
+  unknownRulesInComments,
+} from './settings-problems.js';
 import { type Finding, NODE_IMAGE } from '../../model/finding.js';
 import { staleFacts } from '../../input/load/validate/stale.js';
 import { matches, type Suppression } from '../../model/suppression.js';
@@ -104,11 +111,14 @@ export function applyProjectPolicy<Sources extends { readonly blanked: MaskedLin
   const policyErrors = [...config.problems(), ...unknownRulesInConfig(config.all(), ruleIds), ...(baselines?.problems ?? [])];
   const staleInputs = parsed.flatMap((input) => staleFacts(input, day, config.of(input.file).staleFactsAfter));
   const checkedFiles = [...[...parsed, ...manifests].map(({ file }) => config.pathOf(file)), ...(desired?.files ?? [])];
+  const isInScope = ({ place }: { readonly place: Place }): boolean => isCovered({ by: 'config', rules: [], place });
+  const rows = checked.report.invalid ? [] : config.all().flatMap(({ commands = [] }) => commands);
   const projectFindings = [
     ...inputs.problems,
     ...policyErrors,
     ...(inputs.notes ?? []),
-    ...unusedOverrides(config.idle(checkedFiles).filter(({ place }) => isCovered({ by: 'config', rules: [], place }))),
+    ...unusedOverrides(config.idle(checkedFiles).filter(isInScope)),
+    ...unusedRows(rows.filter(isInScope), checked.readings ?? []),
     ...staleInputs,
     ...ignoreComments.flatMap(({ findings }) => findings),
     ...unknownRulesInComments(comments, ruleIds),

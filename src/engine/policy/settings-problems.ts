@@ -1,6 +1,6 @@
-import type { Finding } from '../../model/finding.js';
+import { type Finding, UNUSED_ENTRY } from '../../model/finding.js';
 import { uniqueBy } from '../../model/collections.js';
-import type { Place } from '../../model/place.js';
+import { type Place, placeKey } from '../../model/place.js';
 import { matches, type Suppression } from '../../model/suppression.js';
 import { problem } from '../../input/read/explain/problem.js';
 import { quoted } from '../../model/command-error.js';
@@ -8,6 +8,8 @@ import { unknownRuleMessage } from '../judge/rule/ruleset.js';
 import type { Entry, Lock, Settings } from './settings.js';
 import { formatAllowance } from '../../model/toleration.js';
 import { identified } from '../../model/wording.js';
+import { type CommandRow, describeSubject } from '../../model/command-row.js';
+import type { RunbookReading } from '../../model/reading.js';
 
 /** Reports each unknown rule in a configuration once, because a typo would otherwise have no visible effect. */
 export function unknownRulesInConfig(all: readonly Settings[], rules: readonly string[]): Finding[] {
@@ -30,6 +32,22 @@ export const unusedOverrides = (entries: readonly Entry[]): Finding[] =>
     ...problem('input/reference', place, `overrides for ${quoted(value)} match no document`, 'matches nothing'),
     severity: 'warning',
   }));
+
+/** Reports the rows of `commands` that no runbook has used. */
+export function unusedRows(rows: readonly CommandRow[], readings: readonly RunbookReading[]): Finding[] {
+  const used = new Set(readings.flatMap((reading) => reading.rows.map(({ row }) => placeKey(row.place))));
+  const unused = rows.filter(({ place }) => !used.has(placeKey(place)));
+  return unique(
+    unused.map((row) => {
+      const message = identified(
+        `the row for ${describeSubject(row)} describes no unknown work of any runbook`,
+        'commands/unused',
+        row.subject,
+      );
+      return problem(UNUSED_ENTRY, row.place, message, 'correct or remove it', 'warning');
+    }),
+  );
+}
 
 export const unknownRulesInComments = (comments: readonly Suppression[], rules: readonly string[]): Finding[] =>
   comments.flatMap(({ rules: named, place }) =>

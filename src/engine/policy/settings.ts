@@ -8,6 +8,7 @@ import type { Parsed } from '../../input/read/fragment.js';
 import type { Declaration } from '../../model/declaration.js';
 import type { Baseline } from './baseline.js';
 import type { GitOpsSettings } from '../../model/options.js';
+import type { CommandRow } from '../../model/command-row.js';
 
 /** An entry of `plans:`. */
 export interface ConfiguredPlan {
@@ -52,6 +53,7 @@ export interface Settings {
   readonly ignores: readonly Suppression[];
   readonly tolerations: readonly Toleration[];
   readonly declarations?: readonly Declaration[];
+  readonly commands?: readonly CommandRow[];
   readonly locked: readonly Entry<Lock>[];
   /** Built-in drills, or files relative to `folder`. `home` is the checkout to read them from, if not the working tree. */
   readonly drills: readonly (Entry & { readonly folder: string; readonly home?: string })[];

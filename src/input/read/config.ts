@@ -6,6 +6,7 @@ import { problem } from './explain/problem.js';
 import { readDocument } from './native/normalize.js';
 import type { Parsed } from './fragment.js';
 import { allTolerationsIn, tolerationProblems } from './tolerations.js';
+import { rowShapeProblems } from './command-rows.js';
 
 /** The id binds the files and the use of a command, so its words alone would accept any content. */
 function commandProblem({ command, doubt }: IgnoreDocument): string | undefined {
@@ -23,7 +24,7 @@ function entryProblems(config: ConfigDocument, file: string): Finding[] {
       return text === undefined ? [] : problem('input/schema', place, identified(text, 'ignores/command', index), 'here');
     }),
   );
-  return [...allTolerationsIn(config, file).flatMap(tolerationProblems), ...ofCommands];
+  return [...allTolerationsIn(config, file).flatMap(tolerationProblems), ...ofCommands, ...rowShapeProblems(config, file)];
 }
 
 /** Reads a configuration. An invalid one yields problems and no settings. */

@@ -8,7 +8,7 @@ import { isKnownCommand, risksOfCommand } from './commands/steps.js';
 import { hasTarget, namedNodes, onlyWaits } from './groups.js';
 import type { CoveredWork, FileSpan, RunbookProblem, RunbookStep } from './runbook.js';
 import type { StepDocument } from '../../model/step-document.js';
-import { actingCalls, callsInfrastructure, isUnexplained } from './stated-effects.js';
+import { actingCalls, callsInfrastructure, isSuspect, isUnexplained } from './stated-effects.js';
 
 /** What a comment declares. `isShort`: it is written in words, and not as a step. */
 export interface Declared {
@@ -34,7 +34,7 @@ function kindOfCommand(document: StepDocument, inventory: Inventory | undefined)
   const risks = risksOfCommand(String(command), { hosts: hasTarget(document) ? namedNodes(document) : undefined, inventory });
   const calls = actingCalls(command);
   if (describeRisks(risks) !== undefined || !calls.every(isUnexplained)) return 'unsimulated';
-  if (calls.some(({ looksDisruptive }) => looksDisruptive)) return 'suspect';
+  if (calls.some(isSuspect)) return 'suspect';
   return risks.length > 0 ? 'unknown' : undefined;
 }
 
@@ -69,7 +69,7 @@ function repeats({ document: declared }: RunbookStep, { document, kind }: Covere
   return kind === 'unsimulated' || namedNodes(document).every((node) => hasUnknown(node) || nodes.includes(node));
 }
 
-const stopsNothing = ({ document: { action, affects } }: RunbookStep): boolean =>
+export const stopsNothing = ({ document: { action, affects } }: RunbookStep): boolean =>
   action === 'run' && Object.keys(affects ?? {}).length === 0;
 
 /** A step may describe the only command of its line in the terms of a plan, as `apply` does for `kubectl apply`. */

@@ -50,6 +50,7 @@ export function createContext(
       | 'invocations'
       | 'noteWork'
       | 'environment'
+      | 'vocabulary'
     >
   > & {
     readonly answerTo?: RunbookContext['guess'];
@@ -75,6 +76,7 @@ export function createContext(
     secrets: given.secrets ?? new Set(),
     aliases: given.aliases ?? new Map(),
     environment: given.environment,
+    vocabulary: given.vocabulary ?? { rows: [], uses: new Map() },
     trace: given.trace,
     noteWork: given.noteWork,
     listHosts: given.listHosts,

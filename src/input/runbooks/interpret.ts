@@ -187,7 +187,14 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       ...(guess.variable !== undefined && { variable: guess.variable }),
     }));
     const lines = lineReadings({ steps, written }, context, (span) => locationOf(sourceOf(span.file), span).line);
-    const reading = { file, cluster: inventory.name, guesses, lines, answers: { file: answersFile, text: answersText } };
+    const reading = {
+      file,
+      cluster: inventory.name,
+      guesses,
+      lines,
+      rows: [...runbook.vocabulary.uses.values()],
+      answers: { file: answersFile, text: answersText },
+    };
     return {
       steps: named,
       problems: withConditionDoubts(withoutJoinedHosts(withOtherPaths(problems, procedure, inventory), leaves), leaves),

@@ -8,9 +8,10 @@ import { API_VERSION } from '../read/native/kind.js';
 import type { ChartRenderer } from './commands/local-charts.js';
 import { NO_FILES } from './context.js';
 import type { KustomizationRenderer } from './objects/manifests.js';
-import type { RunbookContext, RunbookReader } from './runbook.js';
+import type { RunbookContext, RunbookReader, Vocabulary } from './runbook.js';
 
-export interface Runbook extends Pick<RunbookContext, 'files' | 'variables' | 'args' | 'secrets' | 'aliases' | 'trace' | 'listHosts'> {
+export interface Runbook
+  extends Pick<RunbookContext, 'files' | 'variables' | 'args' | 'secrets' | 'aliases' | 'trace' | 'listHosts' | 'vocabulary'> {
   readonly reader: RunbookReader;
   /** The reading only looks at the steps. It leaves out other environments, hidden variables, and what an acceptance is bound to. */
   readonly isTrial?: true;
@@ -61,7 +62,7 @@ export function runbookText(input: Input, reader: RunbookReader): Parsed {
 export function openRunbook(
   input: Input,
   reader: RunbookReader,
-  given: Partial<Pick<Runbook, 'files' | 'variables' | 'args'>> = {},
+  given: Partial<Pick<Runbook, 'files' | 'variables' | 'args'>> & { readonly vocabulary?: Pick<Vocabulary, 'rows'> } = {},
 ): Parsed {
   const refusal = runbookTooLarge(input.text);
   // A shell does not end a line at CR, and its reader says so.
@@ -79,6 +80,7 @@ export function openRunbook(
       included: new Map(),
       secrets: new Set(),
       aliases: new Map(),
+      vocabulary: { rows: given.vocabulary?.rows ?? [], uses: new Map() },
     },
   };
 }

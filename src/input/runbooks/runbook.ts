@@ -10,6 +10,7 @@ import type { Input } from '../read/fragment.js';
 import type { OnFailure } from '../../model/plan.js';
 import type { StepDocument } from '../../model/step-document.js';
 import type { Footprint } from '../../model/footprint.js';
+import type { CommandRow, RowUse } from '../../model/command-row.js';
 
 export interface FileSpan extends Span {
   readonly file: string;
@@ -269,7 +270,14 @@ export interface EnvironmentSetting {
   readonly isBound: boolean;
 }
 
+/** The rows of `commands` that apply to a runbook. All readings of its text add the places at which they use one. */
+export interface Vocabulary {
+  readonly rows: readonly CommandRow[];
+  readonly uses: Map<string, RowUse>;
+}
+
 export interface RunbookContext {
+  readonly vocabulary: Vocabulary;
   /** The values that the environment is assumed to have in this reading. Readers note those that are worth another. */
   readonly environment?: { readonly values: ReadonlyMap<string, string>; readonly note: (setting: EnvironmentSetting) => void } | undefined;
   /** Readers add each loop and play, so that a finding can point at its hosts. */

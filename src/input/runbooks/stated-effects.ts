@@ -60,11 +60,15 @@ export const statesEffect = (comment: string): boolean => /^\s*premortem:\s*(?:c
 export const stopsSomething = ({ affects, isOnOwnNode }: StatedEffect): boolean => isOnOwnNode || Object.keys(affects).length > 0;
 
 function fieldsOf({ at, affects, isOnOwnNode, duration }: StatedEffect, hosts: readonly string[]): object {
-  if (isOnOwnNode && hosts.length === 0) throw new RunbookError(at, 'this command runs on no node, so the comment must name the node');
+  if (isOnOwnNode && hosts.length === 0) throw new RunbookError(at, 'this command runs on no node, so "stops" must name the node');
   // Without a mode, the workloads under `affects` only may stop.
   const mode = affects.workloads && 'graceful';
   return { affects: isOnOwnNode ? { ...affects, nodes: hosts } : affects, ...definedFields({ duration, mode }) };
 }
+
+/** A message may well mention a reboot, so only the other words of a call keep anyone from saying that it changes nothing. */
+export const isSuspect = ({ looksDisruptive, onlyMentionsDisruption }: Call): boolean =>
+  looksDisruptive === true && !onlyMentionsDisruption;
 
 export const isUnexplained = ({ effect, description, balancer }: Call): boolean => effect.kind === 'unknown' && !description && !balancer;
 
@@ -97,7 +101,7 @@ export function statableEffects(document: StepDocument, inventory: Inventory | u
   const risks = risksOfCommand(command, { hosts, inventory });
   if (risks.length === 0 || describeRisks(risks) !== undefined) return [];
   if (calls.some(callsInfrastructure)) return [];
-  const disruptive = calls.filter(({ looksDisruptive }) => looksDisruptive);
+  const disruptive = calls.filter(isSuspect);
   if (disruptive.length === 0) return ['nothing', 'stops'];
   return disruptive.some(({ program }) => isKnownProgram(program)) ? [] : ['stops'];
 }

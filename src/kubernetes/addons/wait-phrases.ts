@@ -2,7 +2,7 @@
 import type { Inventory } from '../../model/inventory.js';
 import { list } from '../../model/list.js';
 import type { Gate } from '../../model/plan.js';
-import { installationsOf } from './installations.js';
+import { fromAddons, installationsOf } from './installations.js';
 
 /** Those with a node may be followed by `of NODE`. */
 const PHRASES: readonly { readonly words: string; readonly gates: readonly Gate[]; readonly hasNode?: true }[] = [
@@ -24,10 +24,11 @@ const addonsOf = (inventory: Inventory | undefined): string[] => [
 
 export const knownPhrases = (inventory: Inventory | undefined): string[] => [...PHRASES.map(({ words }) => words), ...addonsOf(inventory)];
 
-/** Undefined if the phrase is unknown, or names an add-on that the cluster lacks. */
+/** Undefined if the phrase is unknown, or names an add-on that the cluster lacks. Without a cluster, an add-on has no gates. */
 export function gatesOfPhrase(phrase: string, inventory: Inventory | undefined): { gates: readonly Gate[]; hasNode?: true } | undefined {
   const known = PHRASES.find(({ words }) => normalized(words) === normalized(phrase));
-  if (known || !inventory) return known;
+  if (known) return known;
+  if (!inventory) return fromAddons(({ name }) => namesOf(name)).includes(normalized(phrase)) ? { gates: [] } : undefined;
   const named = installationsOf(inventory).filter(({ addon }) => namesOf(addon).includes(normalized(phrase)));
   return named.length === 0 ? undefined : { gates: named.map(({ recovery }) => ({ command: recovery.command })) };
 }

@@ -5,6 +5,12 @@ import { isSymlink } from '../discovery/unrecognized.js';
 import { rulesConfigEntry } from '../discovery/unconfigured-rules.js';
 import type { FileWrite } from '../system/writing/write-files.js';
 import { loadConfiguration } from './settings.js';
+import { dirname, join } from 'node:path';
+import type { Change } from '../../advice/repair/change.js';
+import { appendToConfig } from '../../advice/repair/suppress.js';
+import type { Configuration } from '../../engine/policy/settings.js';
+import type { RowEntry } from '../../model/command-row.js';
+import { normalizePath } from '../discovery/files.js';
 
 /** The configuration of the working directory. */
 const OWN = 'premortem.yaml';
@@ -30,4 +36,12 @@ function withEntry(source: Source | undefined, folder: string, entry: string): s
   if (source.text.includes(example)) return source.text.replace(example, `\n${entry}   `);
   const outcome = setValue({ source, syntax: 'yaml' }, '/0', ['rules'], [folder]);
   return 'edits' in outcome ? applyEdits(source.text, outcome.edits) : undefined;
+}
+
+/** Adds a row to the configuration of a runbook, or to a new one beside it. Undefined if the configuration cannot be edited. */
+export function rowChange(row: RowEntry, runbook: string, config: Configuration): Change | undefined {
+  const { file = normalizePath(join(dirname(runbook), OWN)) } = config.of(runbook);
+  const source = config.parsed().find((one) => one.file === file)?.source;
+  const after = config.problems().length === 0 ? appendToConfig(source, 'commands', [row]) : undefined;
+  return typeof after === 'string' ? { file, before: source?.text, after } : undefined;
 }

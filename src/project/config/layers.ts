@@ -13,6 +13,8 @@ import { canonicalPath, readOwnFile, normalizePath } from '../discovery/files.js
 import { isSymlink, firstProblemPosition } from '../discovery/unrecognized.js';
 import { fileProblem } from '../discovery/file-problem.js';
 import { refuseMisnamedConfiguration } from './misnamed.js';
+import { commandRowsIn } from '../../input/read/command-rows.js';
+import { rowProblems } from '../../input/runbooks/vocabulary/problems.js';
 
 /** One configuration file, and the folder that its paths are relative to. */
 export interface Layer {
@@ -27,6 +29,13 @@ export interface Layer {
 export interface UnsavedFile {
   readonly file: string;
   readonly text: string;
+}
+
+/** Only the readers of runbooks can tell whether a row of `commands` is valid. */
+function readWithRows(parsed: Parsed): ReturnType<typeof readConfig> {
+  const read = readConfig(parsed);
+  const findings = rowProblems(commandRowsIn(read.config, parsed.file), parsed);
+  return findings.length > 0 ? { config: {}, findings } : read;
 }
 
 /** Reads configurations, each once. */
@@ -58,7 +67,7 @@ export class Layers {
     const id = canonicalPath(file);
     const parsed = parseInput({ file, text: content });
     this.parsed.push(parsed);
-    const { config, findings } = readConfig(parsed);
+    const { config, findings } = readWithRows(parsed);
     if (findings.length > 0 && isSymlink(file)) {
       this.parsed.pop();
       const position = firstProblemPosition(parsed, findings);
@@ -91,7 +100,7 @@ export class Layers {
     const content = readOwnFile(file);
     if (typeof content !== 'string') return fail(`cannot read ${file}, which this extends: ${content.why}`);
     const parsed = parseInput({ file, text: content });
-    const { findings } = readConfig(parsed);
+    const { findings } = readWithRows(parsed);
     if (findings.length > 0)
       return fail(
         `${file}, which this extends, is not a valid configuration${firstProblemPosition(parsed, findings)}: run premortem lint --config ${file} for details`,

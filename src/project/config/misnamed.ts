@@ -5,7 +5,7 @@ import { normalizePath, readOwnFile } from '../discovery/files.js';
 
 /** A top-level key of a configuration. A workflow or a playbook of the same name has none of them. */
 const SETTING =
-  /^\{?\s?["']?(?:extends|rules|versions|severity|disable|ignores|tolerate|workloads|assumeCluster|failOnDoubt|failOn|locked|drills|inventory|plans|baseline|encoding|staleFactsAfter|gitops|overrides)["']?\s*:|^kind:\s*["']?Config\b/m;
+  /^\{?\s?["']?(?:extends|rules|versions|severity|disable|ignores|tolerate|workloads|commands|assumeCluster|failOnDoubt|failOn|locked|drills|inventory|plans|baseline|encoding|staleFactsAfter|gitops|overrides)["']?\s*:|^kind:\s*["']?Config\b/m;
 
 const textOf = (file: string): string => {
   const content = existsSync(file) ? readOwnFile(file) : '';

@@ -12,6 +12,7 @@ import { nearestFolder, type Layer, Layers, type UnsavedFile, upward } from './l
 import { planFileOf } from '../../engine/policy/scope.js';
 import { plansIn } from './plans.js';
 import { loadBaselines } from './baselines.js';
+import { commandRowsIn } from '../../input/read/command-rows.js';
 
 /**
  * The default age in days after which an observed fact is stale. A quarter is our estimate of how often clusters are upgraded (Kubernetes
@@ -105,6 +106,7 @@ function merge(layers: readonly Layer[], above: readonly Layer[], file: string):
     declarations: layers.flatMap(({ config: { workloads = [] }, file: source }) =>
       workloads.map(({ namespace, name, ...facts }) => ({ ...facts, workload: `${namespace}/${name}`, source })),
     ),
+    commands: layers.flatMap((layer) => commandRowsIn(layer.config, layer.file)),
     locked: [...layers, ...above].flatMap(({ config, file: at, builtOn }) => {
       const own = [...layers, ...above].filter((layer) => builtOn.has(layer.file)).flatMap((layer) => partsOf(layer, file));
       const from = thresholdIn(own.map(({ document }) => document));

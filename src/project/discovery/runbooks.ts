@@ -76,8 +76,10 @@ export function loadRunbook(
   if (!reader) return undefined;
   const files = repositoryFiles(file);
   if (!isArgument && files.read(file) === undefined) return undefined;
-  const inventory = configuration.of(file).inventory?.map(({ value }) => value);
-  const given = { files, variables: new Map(Object.entries(entry?.vars ?? {})), args: entry?.args ?? [] };
+  const settings = configuration.of(file);
+  const inventory = settings.inventory?.map(({ value }) => value);
+  const vocabulary = { rows: settings.commands ?? [] };
+  const given = { files, variables: new Map(Object.entries(entry?.vars ?? {})), args: entry?.args ?? [], vocabulary };
   return { ...openRunbook(input, reader, given), ...(inventory && { inventory }) };
 }
 

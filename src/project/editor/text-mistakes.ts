@@ -62,7 +62,7 @@ export async function checkText(request: CheckRequest, parse: Parser): Promise<D
   const { read, parsed } = readFiles(context, inputs.parsed);
   const judged = read.pairs.map((pair) => runToCompletion(judgeText(pair)));
   const checked = buildReport(read, judged, selectRules(ruleset, undefined));
-  const document = lintedDocument(file, { ...finalReport(checked, context), simulated: checked.simulated, parsed });
+  const document = lintedDocument(file, { ...finalReport(checked, context), simulated: checked.simulated, parsed, configuration: config });
   const annotations = annotationsOf(document).filter((one) => one.kind === 'mistake' || isSyntaxError(one));
   return { format: opened ? 'runbook' : 'plan', included: includedBy(document), annotations, hovers: [] };
 }

@@ -271,7 +271,7 @@ export function openReviewHost(
       }),
     withUnsaved: (unsaved) => unlessInvalid(() => draftedFiles(unsaved)),
     pause: () => setTimeout(FRAME),
-    withChanges: (trial) => filesOf({ ...drafted, inputs: withChangedInputs(drafted.inputs, trial.changes) }, false, trial),
+    withChanges: (trial) => filesOf({ ...drafted, inputs: withChangedInputs(drafted, trial.changes) }, false, trial),
     async fix(waiting) {
       const { config, inputs } = drafted;
       const context = { paths, options: { ...options, today: day }, config, ruleset, inputs };

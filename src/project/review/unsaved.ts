@@ -16,23 +16,31 @@ export interface ProjectFiles {
 }
 
 /** A change may be to a file that the runbook includes, or to its answers. */
-function changedRunbook(parsed: Parsed, { reader, files, variables, args }: Runbook, texts: ReadonlyMap<string, string>): Parsed {
+function changedRunbook(parsed: Parsed, runbook: Runbook, texts: ReadonlyMap<string, string>, config: Configuration): Parsed {
+  const { reader, files, variables, args } = runbook;
   const { file, source } = parsed;
+  const vocabulary = { rows: config.of(file).commands ?? [] };
   const { read, peek = read } = files;
   const changed = {
     ...files,
     read: (path: string) => texts.get(path) ?? read(path),
     peek: (path: string) => texts.get(path) ?? peek(path),
   };
-  return { ...parsed, ...openRunbook({ file, text: texts.get(file) ?? source.text }, reader, { files: changed, variables, args }) };
+  return {
+    ...parsed,
+    ...openRunbook({ file, text: texts.get(file) ?? source.text }, reader, { files: changed, variables, args, vocabulary }),
+  };
 }
 
-export function withChangedInputs(inputs: DiscoveredInputs, changes: readonly Change[]): DiscoveredInputs {
+export function withChangedInputs(
+  { inputs, config }: Pick<ProjectFiles, 'inputs' | 'config'>,
+  changes: readonly Change[],
+): DiscoveredInputs {
   const texts = new Map(changes.map(({ file, after }) => [file, after]));
   const parsed = inputs.parsed.map((one) => {
     const { file, runbook, factsOnly, inventory } = one;
     const text = texts.get(file);
-    if (runbook) return changedRunbook(one, runbook, texts);
+    if (runbook) return changedRunbook(one, runbook, texts, config);
     return text === undefined ? one : { ...parseInput({ file, text }), ...(factsOnly && { factsOnly }), ...(inventory && { inventory }) };
   });
   return { ...inputs, parsed };
@@ -44,5 +52,5 @@ export function withUnsaved(saved: ProjectFiles, { changes, names }: Unsaved, na
   const texts = changes.map(({ file, after }) => ({ file, text: after }));
   const config = loadConfiguration(named, undefined, texts);
   for (const { file } of saved.inputs.parsed) config.of(file);
-  return { config, inputs: withChangedInputs(saved.inputs, changes), unsaved: names };
+  return { config, inputs: withChangedInputs({ inputs: saved.inputs, config }, changes), unsaved: names };
 }

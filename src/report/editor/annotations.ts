@@ -18,7 +18,8 @@ import type { OpenQuestion } from '../findings/open-questions.js';
 import { withReadableNames } from '../findings/readable-names.js';
 import type { Sources } from '../reporter.js';
 import { capitalized, describeCause } from '../sections/mistakes.js';
-import { answerFixes, type QuickFix, repairFixes, typoFixes } from './quick-fixes.js';
+import { answerFixes, type QuickFix, repairFixes, rowFixes, typoFixes } from './quick-fixes.js';
+import type { RowEntry } from '../../model/command-row.js';
 
 export interface Related {
   readonly location: Location;
@@ -47,6 +48,8 @@ export interface LintedDocument {
   readonly sources: Sources;
   /** The edit that repairs a mistake. It has the real text, because it goes back into the user's file. */
   readonly changesOf: (mistake: ReportedFinding) => readonly Change[];
+  /** The edit that adds a row to `commands`. Undefined if the configuration cannot be edited. */
+  readonly changeOfRow: (row: RowEntry) => Change | undefined;
 }
 
 /** An annotation before it has its location. */
@@ -73,7 +76,11 @@ function ofMistake(cause: Cause, { changesOf }: LintedDocument): Draft[] {
 }
 
 /** One question can be about several lines, each with its own answers. */
-function ofQuestion({ findings, question, fix, cause, lines }: OpenQuestion, { severity, places }: OpenItem): Draft[] {
+function ofQuestion(
+  { findings, question, fix, cause, lines }: OpenQuestion,
+  { severity, places }: OpenItem,
+  document: LintedDocument,
+): Draft[] {
   const lead = cause?.finding.mistake!.isAboutReboot ? 'if it does, ' : 'if it does not, ';
   const common = {
     rule: findings[0]!.rule,
@@ -83,7 +90,7 @@ function ofQuestion({ findings, question, fix, cause, lines }: OpenQuestion, { s
     related: harmsOf(cause?.consequences ?? [], lead),
   };
   if (lines.length === 0) return [{ ...common, places, fixes: [] }];
-  return lines.map((line) => ({ ...common, places: [line.place], fixes: answerFixes(line) }));
+  return lines.map((line) => ({ ...common, places: [line.place], fixes: [...answerFixes(line), ...rowFixes(line, document.changeOfRow)] }));
 }
 
 function ofFinding({ severity, places, findings }: OpenItem, { sources }: LintedDocument): Draft {
@@ -105,7 +112,7 @@ function draftsOf(item: OpenItem, document: LintedDocument): Draft[] {
     case 'mistake':
       return ofMistake(item.cause, document);
     case 'question':
-      return ofQuestion(item.question, item);
+      return ofQuestion(item.question, item, document);
     case 'standing':
       return [ofStandingRisks(item.risks, item)];
     case 'harm':

@@ -7,6 +7,7 @@ import { replacementsOf } from '../findings/replacements.js';
 import { editOf } from '../findings/text-fix.js';
 import type { Replacement, Sources } from '../reporter.js';
 import { capitalized } from '../sections/mistakes.js';
+import { describeEntry, type RowEntry } from '../../model/command-row.js';
 
 export interface QuickFix {
   readonly title: string;
@@ -34,8 +35,16 @@ export const answerFixes = ({ answers }: LineAnswers): QuickFix[] =>
   answers.map((answer) => {
     const { file, line, column, text } = answer.edit;
     return {
-      title: escape(`Answer: ${isAboutGuess(answer) ? answer.words : commentOf(answer.words)}`),
+      title: escape(isAboutGuess(answer) ? `Answer: ${answer.words}` : `Answer for this line: ${commentOf(answer.words)}`),
       isPreferred: false,
       replacements: [{ location: { file, line, column, endLine: line, endColumn: column }, text }],
     };
+  });
+
+/** `changeOf` adds a row to the configuration. It is undefined if that cannot be edited. */
+export const rowFixes = ({ rows = [] }: LineAnswers, changeOf: (row: RowEntry) => Change | undefined): QuickFix[] =>
+  rows.flatMap((row) => {
+    const change = changeOf(row);
+    const title = escape(`Answer everywhere: ${describeEntry(row)}`);
+    return change ? { title, isPreferred: false, replacements: replacementsOf(change) } : [];
   });

@@ -34,7 +34,7 @@ const READINGS: Readonly<Record<LineReading['reading'], string>> = {
   query: 'only reads',
   harmless: 'changes nothing that the cluster relies on',
   call: 'runs other lines, which have their own readings',
-  declaration: 'is taken as its comment or answer says',
+  declaration: 'is taken as a comment, an answer or the configuration says',
   question: 'is not understood',
   text: 'is read as text, and not as a step',
   unreached: 'is not run by the simulated plan',

@@ -21,6 +21,8 @@ import type { Timeline } from '../../model/timeline.js';
 import { definedFields } from '../../model/values.js';
 import type { Source } from '../../source/source.js';
 import type { Sources } from '../reporter.js';
+import { rowsForCommand, rowsForModule } from '../../input/runbooks/vocabulary/proposals.js';
+import type { RowEntry } from '../../model/command-row.js';
 
 export interface Asked {
   /** The open findings that ask something. */
@@ -108,6 +110,20 @@ function commentAnswers(question: Question, comments: Commentables, asked: Asked
   ];
 }
 
+/** A row describes one unknown program or module. The place of a task is the name of its module. */
+function rowsFor({ own: { statable }, place }: Question, answers: readonly PossibleAnswer[], asked: Asked): RowEntry[] {
+  const { steps, inventory, sources } = asked;
+  if (!statable || new Set(statable.programs).size > 1) return [];
+  const phrases = answers.map(({ words }) => words);
+  if (statable.programs.length === 0) {
+    const { file, line, column, endColumn } = sources.locate(place);
+    const module = sources.line(file, line)?.slice(column - 1, endColumn - 1) ?? '';
+    return /^[\w.]+$/.test(module) && !/^(?:local_)?action$/.test(module) ? rowsForModule(module, phrases) : [];
+  }
+  const commands = steps.flatMap(({ step }) => (samePlace(placeOf(step, 'command'), place) ? (step.command ?? []) : []));
+  return rowsForCommand([...new Set(commands)], phrases, inventory);
+}
+
 /** Undefined for a question that no comment is meant for, such as a missing value. */
 function obstacleOf(question: Question, found: Commentables): LineAnswers['obstacle'] {
   const { own, place, findings } = question;
@@ -156,9 +172,11 @@ export function possibleAnswers(asked: Asked): LineAnswers[] {
     const found = commentPositions({ location, text, programs: own.statable?.programs ?? [], functions: functions() });
     const comments = fittingComments(question, found, asked);
     const [guess] = guesses.get(lineKey(own)) ?? [];
-    const answers = [...(guess ? guessAnswers(guess, reading) : []), ...commentAnswers(question, comments, asked)];
+    const ofComments = commentAnswers(question, comments, asked);
+    const answers = [...(guess ? guessAnswers(guess, reading) : []), ...ofComments];
+    const rows = rowsFor(question, ofComments, asked);
     const obstacle = guess || Object.keys(comments).length > 0 ? undefined : obstacleOf(question, found);
-    return { file, line, place, comments, answers, ...definedFields({ obstacle }) };
+    return { file, line, place, comments, answers, ...(rows.length > 0 && { rows }), ...definedFields({ obstacle }) };
   }
   return lines.flatMap((own) => {
     const byPlace = Map.groupBy(byLine.get(lineKey(own)) ?? [], ({ place }) => placeKey(place));

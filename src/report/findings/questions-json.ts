@@ -19,6 +19,7 @@ export function questionsJson(original: Report, sources: Sources): object[] | un
       question,
       findings: findings.map((finding) => report.findings.indexOf(finding)),
       answers: lines.flatMap(({ answers }) => answers.map(({ kind, words, edit }) => ({ kind, answer: words, insert: edit }))),
+      ...(lines.some(({ rows }) => rows) && { everywhere: lines.flatMap(({ rows = [] }) => rows) }),
       remediation: fix,
     })),
   );

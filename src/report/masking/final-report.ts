@@ -15,6 +15,7 @@ import { planTextOf } from '../findings/plan-text.js';
 import { withRepairLines } from '../findings/repair-lines.js';
 import { stepNamesOf } from '../findings/step-names.js';
 import { withFinalProperties } from '../findings/final-properties.js';
+import { usedRows } from '../findings/used-rows.js';
 
 export type FinalReport = ReportUnderPolicy<MaskedSources>;
 
@@ -30,7 +31,8 @@ function withReadings(timeline: Timeline, { plan, inventory }: Pair, checked: Ch
   const lines = completeReadings(plan, timeline, [...report.findings, ...report.suppressed.map(({ finding }) => finding)], sources);
   const findings = report.findings.filter((finding) => asksAbout(finding, timeline));
   const answers = possibleAnswers({ findings, lines, steps: timeline.steps, reading, inventory, texts: checked.sources, sources });
-  return { ...timeline, coverage: { ...timeline.coverage, lines, answers } };
+  const rows = usedRows(reading.rows, sources);
+  return { ...timeline, coverage: { ...timeline.coverage, lines, answers, ...(rows.length > 0 && { rows }) } };
 }
 
 /** The report that may be shown: with the policy applied, and without credentials. */

@@ -39,7 +39,7 @@ function rowHtml(row: Row): string {
     lines.length > 0 ? `<pre><code>${lines.map((line) => htmlText(line.replaceAll('\t', '    '))).join('\n')}</code></pre>` : '';
   const cells = [
     `${STATES[section]}${kind ? `<br><b>${KINDS[kind]}</b>` : ''}`,
-    (section === 'declared' ? htmlText(text) : htmlSentence(text)) + command,
+    (section === 'declared' || section === 'described' ? htmlText(text) : htmlSentence(text)) + command,
     section === 'declared' ? 'The author says so. It was not checked.' : section === 'accepted' ? htmlText(note) : htmlSentence(note),
   ];
   return `<tr class="${section}${kind === 'data-loss' ? ' data-loss' : ''}">${cells.map((cell) => `<td>${cell}</td>`).join('')}</tr>`;

@@ -24,7 +24,7 @@ import { planSentence } from '../sections/header.js';
 import { trialSentences } from '../sections/trials.js';
 import { overallOf, verdictOf } from '../sections/verdict.js';
 import { acceptedEntries, type Entry, entryKey, inputEntry, missingFactTexts, type Opening, plainEntries } from './opening.js';
-import { declaredEntries, workEntries } from './work.js';
+import { declaredEntries, rowEntries, workEntries } from './work.js';
 import { firstClauses } from '../text/phrases.js';
 
 const MAX_PLANS = 3;
@@ -133,6 +133,7 @@ export function openingOfReport(report: Report, groups: readonly Group[], source
     properties: ofEachPlan((timeline) => plainEntries(propertySentences(timeline))),
     defaults: timelines.flatMap(({ defaults = [] }) => plainEntries(defaults)),
     declared: timelines.flatMap(declaredEntries),
+    described: timelines.flatMap(rowEntries),
     conditions: merged('conditions'),
     open: merged('open'),
     accepted: merged('accepted'),

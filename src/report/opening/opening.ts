@@ -34,6 +34,8 @@ export interface Opening {
   readonly defaults?: readonly Entry[];
   /** The lines that a `premortem:` comment skips or declares. */
   readonly declared?: readonly Entry[];
+  /** The rows of `commands` that the plan relies on. */
+  readonly described?: readonly Entry[];
   readonly conditions: readonly Entry[];
   readonly open: readonly Entry[];
   readonly accepted: readonly Entry[];
@@ -49,6 +51,7 @@ const TITLES = [
   ['open', 'Open risks'],
   ['accepted', 'Accepted risks'],
   ['declared', 'Skipped or declared by a comment'],
+  ['described', 'Described in the configuration'],
   ['inputs', 'Inputs'],
   ['notChecked', 'Not checked'],
 ] as const;

@@ -106,3 +106,7 @@ export function declaredEntries({ planText }: Timeline): Entry[] {
   );
   return all.map(({ file, line, comment, command }) => ({ text: `${file}:${line}: ${comment}`, command }));
 }
+
+/** The rows of `commands` that the plan relies on. They are the team's word too. */
+export const rowEntries = ({ coverage }: Timeline): Entry[] =>
+  (coverage?.rows ?? []).map(({ text, position, uses }) => ({ text: `${position}: ${text} (used at ${list(uses)})` }));

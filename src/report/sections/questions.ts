@@ -30,7 +30,7 @@ export interface QuestionRow {
   readonly isUrgent: boolean;
 }
 
-export const DESCRIBE = `write \`${commentOf(CHANGES_NOTHING)}\` or \`${commentOf('stops NODE')}\` above it. ${SEE_DRAINABLE}`;
+export const DESCRIBE = `write \`${commentOf(CHANGES_NOTHING)}\` or \`${commentOf('stops NODE')}\` above it, or describe it under commands in premortem.yaml. ${SEE_DRAINABLE}`;
 export const ACCEPT = 'review what the command does, and accept it with a reason';
 
 export const ACCEPT_TOOL = `${ACCEPT}. ${SEE_DRAINABLE}`;

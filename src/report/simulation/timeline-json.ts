@@ -29,6 +29,7 @@ export function timelineJson(timeline: Timeline, sources: Sources, suppressed: r
     duration: { least: seconds(duration.least), likely: seconds(duration.likely), most: seconds(duration.most) },
     window: window && { start: window.start, duration: window.duration && seconds(window.duration), zone: window.zone },
     stepCounts: countSteps([timeline], suppressed),
+    ...(timeline.coverage?.rows && { commandRows: timeline.coverage.rows }),
     ...(timeline.coverage?.lines && { runbookLines: timeline.coverage.lines.map(({ statable: _, ...line }) => line) }),
     properties: timeline.properties?.map((one) => propertyJson(one, sources)),
     steps: steps.map(({ id, action, from, to, nodes: names, nodeCount }) => ({

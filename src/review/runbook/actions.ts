@@ -7,9 +7,11 @@ import { parseJustification } from '../expiry.js';
 import { type GuessItem, guessItems, parseCorrection } from '../guesses.js';
 import { type Next, type Prompt, type RunbookScreen, type State, stay, withNotice } from '../state.js';
 import { cursorOf, isAt, openItems, textRows } from './cursor.js';
-import { accepting, answeringGuess, commenting, describeTerms, repairing, type Unreasoned, withReason } from './decisions.js';
+import { accepting, answeringGuess, commenting, describeTerms, describing, repairing, type Unreasoned, withReason } from './decisions.js';
 import type { Decision } from './draft.js';
 import type { Item } from './items.js';
+import { problemOfEntry } from '../../input/runbooks/vocabulary/problems.js';
+import { list } from '../../model/list.js';
 
 export interface Action {
   readonly key: string;
@@ -85,6 +87,20 @@ function commentActions(state: State, item: Item, { line, comments, answers }: L
   ];
 }
 
+/** The pattern has the place of the node only if the answer needs it. */
+function everywhereAction(state: State, item: Item, { file, rows = [] }: LineAnswers): Action[] {
+  const [first] = rows;
+  if (!first) return [];
+  function settle(does: string): Decision | string {
+    const row = { ...(rows.find((one) => one.does.includes('$') === does.includes('$')) ?? first), does };
+    return problemOfEntry(row) ?? describing(state.subject, item, file, row);
+  }
+  const choices = rows.map(({ does }) => does);
+  const about = `The answer applies to ${list([...new Set(rows.map(({ run, module }) => `\`${run ?? module}\``))], 'or')}.`;
+  const prompt = { asks: 'everywhere', text: first.does, isProposed: true, about, choices, settle } as const;
+  return [{ key: 'E', label: 'everywhere', run: () => asking(state, prompt) }];
+}
+
 function repairAction(state: State, item: Item): Action[] {
   if (item.kind !== 'mistake' || !hasDiff(item.cause.original.mistake!)) return [];
   const run = (): Next => {
@@ -109,7 +125,7 @@ export function actionsAt(state: State, screen: RunbookScreen): Action[] {
   if (!item) return ofGuess;
   if (item.kind === 'standing') return ofGuess;
   const line = item.kind === 'question' && at ? item.question.lines.find((one) => isAt(one, at)) : undefined;
-  const ofComment = line ? commentActions(state, item, line) : [];
+  const ofComment = line ? [...commentActions(state, item, line), ...everywhereAction(state, item, line)] : [];
   const accept: Action = { key: 'a', label: 'accept', run: () => askingReason(state, accepting(state.subject, item)) };
   return uniqueBy([...repairAction(state, item), ...ofGuess, ...ofComment, accept], ({ key }) => key);
 }

@@ -16,6 +16,7 @@ import { answerEntry, describeAnswer, type GuessItem } from '../guesses.js';
 import type { Subject } from '../subject.js';
 import type { Decision, DraftEdit } from './draft.js';
 import { type Item, originalOf, type StandingRisk } from './items.js';
+import { describeEntry, type RowEntry } from '../../model/command-row.js';
 
 export function repairing(subject: Subject, item: Item): Decision | string {
   if (item.kind !== 'mistake') return 'only a mistake has a repair: F searches for a fix of the whole plan';
@@ -30,6 +31,11 @@ export function commenting({ textOf }: Subject, item: Item, line: number, positi
   const before = textOf(file) ?? '';
   const after = withInsertion(before, commentEdit(position, phrase));
   return { summary: `line ${line} ${phrase}`, items: [item.key], edits: [{ kind: 'text', file, before, after }] };
+}
+
+export function describing({ configFor }: Subject, item: Item, runbook: string, row: RowEntry): Decision {
+  const edit: DraftEdit = { kind: 'config', file: configFor(runbook).file, list: 'commands', entries: [row] };
+  return { summary: `in all runbooks, ${describeEntry(row)}`, items: [item.key], edits: [edit] };
 }
 
 export function answeringGuess(subject: Subject, guess: GuessItem, answer: Answer, item: Item | undefined): Decision {

@@ -7,7 +7,7 @@ import { detailText } from './detail.js';
 import { textRoom } from './view.js';
 
 /** Keys that settle some item, and so do nothing else on this screen. */
-const SETTLING = /^[hswyrca]$/;
+const SETTLING = /^[hswEyrca]$/;
 
 function stepped(state: State, screen: RunbookScreen, by: number): Next {
   const items = openItems(state);

@@ -147,10 +147,15 @@ test('the answers to a question are quick fixes, and none of them is preferred o
     assert.equal(
       answers.map(({ title, isPreferred }) => [title, isPreferred]),
       [
-        ['Answer: # premortem: changes nothing in the cluster', false],
-        ['Answer: # premortem: stops $node', false],
+        ['Answer for this line: # premortem: changes nothing in the cluster', false],
+        ['Answer for this line: # premortem: stops $node', false],
+        ['Answer everywhere: `./flash-bios.sh *` changes nothing in the cluster', false],
+        ['Answer everywhere: `./flash-bios.sh $node *` stops $node', false],
       ],
     );
+    const [created, { edits }] = answers[3].edit.documentChanges;
+    assert.match(created.uri, /premortem\.yaml$/);
+    assert.match(edits[0].newText, /^commands:\n {2}- \{ run: "?\.\/flash-bios\.sh \$node \*"?, does: "?stops \$node"? \}\n$/);
     const after = brief(await open(editor, 'flash.sh', editor.edited('flash.sh', answers[1])));
     assert.ok(after.some((one) => one.endsWith('plan/no-drain')) && !after.some((one) => one.endsWith('input/plan')), after.join());
   }));

@@ -14,6 +14,8 @@ import { type Place, below } from '../../../model/place.js';
 import type { Suppression } from '../../../model/suppression.js';
 import { type Toleration, allows, describeAllowance } from '../../../model/toleration.js';
 import { definedFields } from '../../../model/values.js';
+import { commandRowsIn } from '../../../input/read/command-rows.js';
+import { type CommandRow, describeRow } from '../../../model/command-row.js';
 
 /** `text` is a clause that begins with a verb, and whose subject is the change. */
 export type Excuse = { readonly text: string; readonly place: Place; readonly reason?: string | undefined } & (
@@ -87,6 +89,13 @@ function excusesOfPart(part: Pick<ConfigDocument, 'ignores' | 'disable' | 'sever
   return [...ignores, ...disabled, ...notes.map((rule) => ofRule(rule, `lowers ${rule} to a note`, below(below(at, 'severity'), rule)))];
 }
 
+const describing = (row: CommandRow): Excuse => ({
+  kind: 'declaration',
+  rules: ['input/plan'],
+  text: `declares that ${describeRow(row)}, which applies only once it is merged`,
+  place: row.place,
+});
+
 function excusesOfConfig(config: ConfigDocument, file: string): Excuse[] {
   const overrides = (config.overrides ?? []).flatMap((override, index) => {
     const own = excusesOfPart(override, { file, pointer: `/0/overrides/${index}` });
@@ -95,7 +104,7 @@ function excusesOfConfig(config: ConfigDocument, file: string): Excuse[] {
   const declarations = (config.workloads ?? []).flatMap((entry, index) =>
     entry.losesData === false ? declaresNoData(declaredName(entry), { file, pointer: `/0/workloads/${index}/losesData` }) : [],
   );
-  return [...excusesOfPart(config, { file, pointer: '/0' }), ...overrides, ...declarations];
+  return [...excusesOfPart(config, { file, pointer: '/0' }), ...overrides, ...declarations, ...commandRowsIn(config, file).map(describing)];
 }
 
 /** An invalid configuration excuses nothing. */

@@ -35,6 +35,7 @@ import { withFailures, withUnseenFailures } from './failures/tasks.js';
 import { withUnknownTimeouts } from '../failures.js';
 import { noteNotification } from './failures/notifications.js';
 import { runDeclaredModule } from './declarations.js';
+import { withEffectOfRole } from './modules/rows.js';
 
 export function callOf(iteration: Iteration): Call {
   const { task, scope, target, environment } = iteration;
@@ -95,7 +96,7 @@ export function recordNodeState({ stopped, drains }: Run, step: RunbookStep): vo
 function runWithEffect(call: Call): Outcome {
   const comment = expandComment(call.task.effectComment, call);
   const statedEffect = comment === undefined ? undefined : effectIn(comment, call.at);
-  if (!statedEffect) return runModule(call);
+  if (!statedEffect) return withEffectOfRole(call, runModule);
   const outcome = runModule({ ...call, statedEffect });
   return { ...outcome, steps: [...outcome.steps, ...remainingSteps(statedEffect, call.node === undefined ? undefined : [call.node])] };
 }

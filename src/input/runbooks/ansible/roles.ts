@@ -2,7 +2,7 @@
 import { LIMITS } from '../context.js';
 import { type FileSpan, RunbookError } from '../runbook.js';
 import { child, children, joinPath, type Located, spanOf } from './documents.js';
-import { modelledRole } from './galaxy/galaxy.js';
+import { locatedAt, modelledRole } from './galaxy/galaxy.js';
 import { matchesTags } from './iterations.js';
 import { render } from './jinja/evaluate.js';
 import { type Mapping, mappingOf, textOf } from './jinja/values.js';
@@ -10,6 +10,8 @@ import { findFiles, findRole } from './search.js';
 import { report, type TaskScope, targetOf } from './state.js';
 import { argumentsOf, enter, KEYWORDS, parseTask } from './task.js';
 import { environmentOf } from './variables.js';
+import { rowOfName } from '../vocabulary/rows.js';
+import { DESCRIBED_ROLE, reportMissingRole } from './modules/rows.js';
 
 export interface Role {
   readonly folder: string;
@@ -43,13 +45,9 @@ export function loadRole(name: string, outer: TaskScope, at: FileSpan, from: Map
   if (folder === undefined) {
     const model = from['tasks_from'] ? undefined : modelledRole(name, outer, at);
     if (model) return [model];
-    report(
-      run,
-      matchesTags(outer) ? 'error' : 'warning',
-      at,
-      `the role ${name} is not in the repository and is not simulated`,
-      'install it in the roles folder beside the playbook',
-    );
+    const isDescribed = !from['tasks_from'] && rowOfName(run.context, 'role', name) !== undefined;
+    if (isDescribed) return [{ folder: name, scope: outer, tasks: [locatedAt([{ [DESCRIBED_ROLE]: name }], at)], identity: undefined }];
+    reportMissingRole(run, matchesTags(outer) ? 'error' : 'warning', name, at);
     return [];
   }
   const pathOf = (kind: string): string => joinPath(folder, `${kind}/${textOf(from[`${kind}_from`] ?? 'main')}`);

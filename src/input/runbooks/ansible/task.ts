@@ -13,6 +13,8 @@ export interface Task {
   readonly fields: Mapping;
   /** Without its collection. */
   readonly module: string;
+  /** As it is written. */
+  readonly qualifiedModule?: string;
   readonly args: unknown;
   readonly at: FileSpan;
   /** A `premortem:` comment with a step, a wait or `skip`. It stands above the task, or on the line of its name or module. */
@@ -67,7 +69,7 @@ function readTask(node: Located): Task {
   const at = spanOf(child(node, key), true);
   const comment = directiveOf(node, at);
   const declared = comment !== undefined && statesEffect(comment) ? { effectComment: comment } : { directive: comment };
-  const task = { fields, at, ...declared, module: shortName(key), args: fields[key] };
+  const task = { fields, at, ...declared, module: shortName(key), qualifiedModule: key, args: fields[key] };
   if (key !== 'action' && key !== 'local_action') return task;
   const { module: written = task.args, ...named } = mappingOf(task.args);
   const [, module = '', args = ''] = /^(\{\{.*?\}\}|\S*)(.*)$/s.exec(textOf(written).trim()) ?? [];
@@ -76,6 +78,7 @@ function readTask(node: Located): Task {
     ...task,
     args,
     module: module.includes('pkg_mgr') ? 'package' : shortName(module),
+    qualifiedModule: module,
     fields: { ...fields, ...delegation, args: { ...mappingOf(fields['args']), ...named } },
   };
 }

@@ -4,14 +4,14 @@ import { lazy } from '../../../model/memoize.js';
 import { baseName } from '../../../source/paths.js';
 import { networkPluginNamedIn } from '../../../kubernetes/network-plugins.js';
 import { type Call, isReadOnlyCall } from '../../../model/effects.js';
-import type { SimpleCommand } from '../../../source/shell.js';
+import { hasUnknown, type SimpleCommand } from '../../../source/shell.js';
 import { editOfCall, printedText } from '../edits/commands.js';
 import { readBalancerCommand, takesOutOfService } from './balancers/reading.js';
 import { memberChangeOnHost } from './etcd-members.js';
 import { binariesOf } from './binaries.js';
 import { isBackupName, isPassive, suggestsDisruption } from './disruptive.js';
 import { INERT, READ_ONLY, type Reading, tagged, UNKNOWN, QUICK_CHANGE, touching } from './program.js';
-import { isTool, programOf, programReaders, traitsOf } from './programs.js';
+import { isKnownProgram, isTool, programOf, programReaders, traitsOf } from './programs.js';
 import { containerCommand } from './programs/kubectl/containers.js';
 import { withoutUnknownVersion, withUnpinnedKubelet } from './versions.js';
 import { type Footprint, joinFootprints, onlyReads, UNKNOWN_FOOTPRINT } from '../../../model/footprint.js';
@@ -41,6 +41,11 @@ export function readCall(command: SimpleCommand, readNested: NestedReader): Call
       args.some((word) => KEEPS_RUNNING.test(word));
     return follows ? { ...call, immediate: false } : call;
   }
+  const suggests = (words: readonly string[]): boolean =>
+    suggestsDisruption(words, (text) => readNested(text).some(({ looksDisruptive }) => looksDisruptive));
+  const known = isDisruptive(reading);
+  const looksDisruptive = known ?? suggests(command.words);
+  const onlyMentions = known === undefined && looksDisruptive && !suggests(command.words.map((word) => (isSentence(word) ? '_' : word)));
   return {
     ...call,
     ...binariesOf(program, command, reading.footprint),
@@ -48,9 +53,19 @@ export function readCall(command: SimpleCommand, readNested: NestedReader): Call
     tags: [...(reading.tags ?? []), ...embeddedCalls(program, command, readNested, reading).flatMap(({ tags = [] }) => tags)],
     networkPlugin:
       !isPassive(program) && reading.effect.kind !== 'inert' && CHANGING_VERB.test(line) ? networkPluginNamedIn(line)?.name : undefined,
-    looksDisruptive:
-      isDisruptive(reading) ?? suggestsDisruption(command.words, (text) => readNested(text).some(({ looksDisruptive }) => looksDisruptive)),
+    looksDisruptive,
+    ...(onlyMentions && { onlyMentionsDisruption: true }),
   };
+}
+
+/** Whether an argument is a text for people, and could not run as a command. reboot(8) of systemd refuses more than one operand. */
+function isSentence(argument: string): boolean {
+  const [first = '', ...rest] = argument.replace(/^--[\w-]+=/, '').match(/\S+/g) ?? [];
+  if (rest.length === 0 || /[;|&`]|\$\(/.test(argument)) return false;
+  const hasOnlyWords = rest.length > 1 && !rest.some((word) => word.startsWith('-'));
+  if (first === 'reboot' || hasUnknown(first)) return hasOnlyWords && !isKnownProgram(rest[0]!);
+  const isScript = /[/=]|\.\w+$/.test(first) || (/[-_]/.test(first) && suggestsDisruption([first], () => false));
+  return !isScript && !isKnownProgram(first) && !lookUpFootprint(first, rest) && !rest.some(isTool);
 }
 
 function readingOf(program: string, command: SimpleCommand, readNested: NestedReader): Reading {

@@ -26,9 +26,9 @@ const ON_OTHER_PATH = {
 
 /** Undefined for a format that has only one path. */
 export function readProcedure(input: Input, runbook: Runbook, answerTo: RunbookContext['guess']): Procedure | undefined {
-  const { reader, files, args } = runbook;
+  const { reader, files, args, vocabulary } = runbook;
   const variables = new Map([...runbook.variables].filter(([, value]) => !namesInventedObject(value)));
-  const context = createContext({ inventory: STAND_IN_CLUSTER, files, args, variables, answerTo }, OPERATIONS);
+  const context = createContext({ inventory: STAND_IN_CLUSTER, files, args, variables, vocabulary, answerTo }, OPERATIONS);
   try {
     const procedure = reader.readProcedure?.(input, context);
     return procedure && withServerChecks(procedure);

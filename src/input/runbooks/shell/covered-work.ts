@@ -12,8 +12,8 @@ const spenderFor = memoize((_context: RunbookContext) => createContext().spend);
 
 /** A context that drops its reports, and adds the work that is read to a list. */
 export function collectingContext(outer: RunbookContext, work: CoveredWork[]): ReturnType<typeof createContext> {
-  const { inventory, files, variables, args, environment } = outer;
-  const context = createContext({ inventory, files, variables, args, environment, noteWork: (one) => void work.push(one) });
+  const { inventory, files, variables, args, environment, vocabulary } = outer;
+  const context = createContext({ inventory, files, variables, args, environment, vocabulary, noteWork: (one) => void work.push(one) });
   return { ...context, spend: outer.noteWork ? outer.spend : spenderFor(outer), nested: outer.nested };
 }
 
@@ -27,6 +27,7 @@ const ON_ITS_OWN = {
   isTentative: false,
   isTested: false,
   declaration: undefined,
+  recording: undefined,
   listsCommands: false,
   jobs: [],
 } as const;
@@ -35,7 +36,7 @@ export function coveredWork(state: State, run: (copy: State) => unknown): Covere
   const work: CoveredWork[] = [];
   const scratch = scratchState(state);
   const context = collectingContext(state.session.context, work);
-  const fresh = { provenance: new Provenance(), harmlessRecoveries: new Set<string>(), chosen: new Map() };
+  const fresh = { provenance: new Provenance(), harmlessRecoveries: new Set<string>(), chosen: new Map(), paths: undefined };
   const copy: State = { ...scratch, ...ON_ITS_OWN, session: { ...scratch.session, ...fresh, context } };
   const isRead = unlessRefused(() => {
     run(copy);

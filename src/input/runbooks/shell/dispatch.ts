@@ -43,6 +43,7 @@ import { isSystemPath } from '../footprints/node-paths.js';
 import { attemptRead } from './addressed-servers.js';
 import { attemptCheck } from './health-checks.js';
 import { noteCompared, wordsOfRegex } from './environment.js';
+import { runByRow } from './rows.js';
 
 /** Whether the status of a filter depends on its input. */
 const mayFail = (program: string, args: readonly string[]): boolean =>
@@ -157,7 +158,7 @@ function withUsualName(state: State, { words }: SimpleCommand): string[] | undef
 
 export function dispatch(state: State, called: SimpleCommand, findsFunctions = true): Status {
   const { paths } = state.session;
-  const run = (command: SimpleCommand): Status => dispatchByName(state, command, findsFunctions);
+  const run = (command: SimpleCommand): Status => runByRow(state, command, (inner) => dispatchByName(inner, command, findsFunctions));
   return paths && !(findsFunctions && state.functions.has(called.words[0]!)) ? paths.call(state, called, run) : run(called);
 }
 

@@ -48,7 +48,7 @@ export function runUnavailable(state: State, shell: SimpleCommand): Status {
     addSteps(state, [{ at, document: { action: 'run', command: generated, ...(hosts && { nodes: hosts }) } }]);
     return 0;
   }
-  if (hosts && isScript && !(isPiped && producer))
+  if (hosts && isScript && !(isPiped && producer) && !state.statedEffect)
     report(
       state,
       'warning',

@@ -33,7 +33,7 @@ export interface Poll {
 }
 
 /** In the order in which they come true after a reboot. */
-const CONDITIONS: readonly Condition[] = [
+export const CONDITIONS: readonly Condition[] = [
   'host-up',
   'lb-ready',
   'node-rebooted',

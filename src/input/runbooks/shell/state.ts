@@ -48,7 +48,7 @@ export interface Session {
   /** The recoveries that can harm nothing, by their place, the calls that lead there, and the values that they read. */
   readonly harmlessRecoveries: Set<string>;
   /** Set while all paths are read. */
-  readonly paths?: PathReader;
+  readonly paths?: PathReader | undefined;
   /** Set in a replay. */
   readonly fault?: Fault | undefined;
   readonly scratchContext: () => RunbookContext;

@@ -20,7 +20,7 @@ const roleModels = lazy(
 const FOLDER = '<galaxy>/';
 
 /** Every part of the value is located at the reference to it. */
-const locatedAt = (value: unknown, { file, start, end }: FileSpan): Located => ({
+export const locatedAt = (value: unknown, { file, start, end }: FileSpan): Located => ({
   value,
   pointer: `/${start}`,
   source: { file, text: '', locate: () => ({ start, end }), comments: () => [], raw: () => undefined },

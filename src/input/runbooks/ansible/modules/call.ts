@@ -23,6 +23,8 @@ export interface Call extends Iteration {
   readonly args: () => Mapping;
   /** What a comment says about the task. */
   readonly statedEffect?: StatedEffect;
+  /** The effect is that of a row for the whole role, and not that of a comment. */
+  readonly isEffectOfRole?: true;
   readonly declaration?: Declaration | undefined;
   /** Set while all paths are read. It gives the unknown nodes of a command their names, and every command then stays a step. */
   readonly withNodes?: (command: string) => string;

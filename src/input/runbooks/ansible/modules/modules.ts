@@ -25,6 +25,7 @@ import { accountForArguments } from './arguments.js';
 import { noteFootprint } from '../minor-tasks.js';
 import { FOOTPRINT_MODULES, footprintOfModule } from './footprints.js';
 import { keyOfWork } from '../../comment-scope.js';
+import { DESCRIBED_ROLE, describedModule, reportMissingRole } from './rows.js';
 
 const aliases = (names: string, module: Module): Record<string, Module> =>
   Object.fromEntries(names.split(' ').map((name) => [name, module]));
@@ -58,6 +59,7 @@ const MODULES: Readonly<Record<string, Module>> = {
   include_vars: includeVariables,
   group_by: groupBy,
   add_host: addHost,
+  [DESCRIBED_ROLE]: describedRole,
 };
 
 /** Modules that only read, notify, or manage client tools and package sources. Checks are assumed to pass. */
@@ -89,8 +91,11 @@ function unknownModule(call: Call): Outcome {
     DISRUPTIVE.test(textOf([module, state, operation, action])) ||
     (isInfrastructure && /absent|disabled/.test(textOf(state)));
   const isUnexplained = !isInfrastructure && footprintOfModule(module).isUnknown === true;
-  if (call.statedEffect && isUnexplained && (stopsSomething(call.statedEffect) || !isDisruptive)) return NOTHING;
   const work = { kind: isDisruptive ? 'suspect' : 'unknown', key: keyOfWork(call.at, module), isTool: isInfrastructure } as const;
+  const described = isUnexplained || isInfrastructure ? describedModule(call, work) : undefined;
+  if (described) return described;
+  const comment = call.isEffectOfRole ? undefined : call.statedEffect;
+  if (comment && isUnexplained && (stopsSomething(comment) || !isDisruptive)) return NOTHING;
   if (isUnexplained || isDisruptive || isInfrastructure) call.run.context.noteWork?.(work);
   if (isUnexplained && !isDisruptive) call.run.context.noteRole(call.at, 'unexplained');
   const machine = [call.args()['name'], call.args()['vmid']];
@@ -99,6 +104,14 @@ function unknownModule(call: Call): Outcome {
   if (isDisruptive || isInfrastructure) report(call.run, isDisruptive ? 'error' : 'warning', call.at, message, advice);
   else noteFootprint(call, footprintOfModule(module));
   return isUnexplained || isDisruptive || isInfrastructure ? { steps: [], unknown: { looksDisruptive: isDisruptive } } : NOTHING;
+}
+
+function describedRole(call: Call): Outcome {
+  const name = textOf(call.task.args);
+  const looksDisruptive = DISRUPTIVE.test(name);
+  const described = describedModule(call, { kind: looksDisruptive ? 'suspect' : 'unknown', key: keyOfWork(call.at, name) });
+  if (!described) reportMissingRole(call.run, 'error', name, call.at);
+  return described ?? { steps: [], unknown: { looksDisruptive } };
 }
 
 export function runModule(call: Call): Outcome {

@@ -8,8 +8,11 @@ import type { Fault } from './history.js';
 const REPLAY_OPERATIONS = 150_000;
 
 /** A context whose reports are dropped. Its limit is shared by all that use it. */
-export const scratchContext = ({ inventory, files, variables, args, environment }: RunbookContext): RunbookContext =>
-  createContext({ inventory, variables, args, environment, files: { ...files, read: files.peek ?? files.read } }, REPLAY_OPERATIONS);
+export const scratchContext = ({ inventory, files, variables, args, environment, vocabulary }: RunbookContext): RunbookContext =>
+  createContext(
+    { inventory, variables, args, environment, vocabulary, files: { ...files, read: files.peek ?? files.read } },
+    REPLAY_OPERATIONS,
+  );
 
 /** A copy of a state in which nothing affects the reading of the runbook. */
 export function scratchState(state: State, fault?: Fault): State {

@@ -11,7 +11,7 @@ import { parseCommand } from '../../commands/parse.js';
 import { programOf, traitsOf } from '../../commands/programs.js';
 import { isRefused, looksDisruptive, risksOfCommand } from '../../commands/steps.js';
 import { leavesOf } from '../../groups.js';
-import { check, nodeRef, partsOfCommand, partsOfStep, type Site } from '../../paths/effects.js';
+import { check, nodeRef, partsOfCommand, partsOfStep, type Site, untilFailure } from '../../paths/effects.js';
 import { STAND_IN } from '../../paths/stand-in.js';
 import { placeAt } from '../../problems.js';
 import type { RunbookStep } from '../../runbook.js';
@@ -100,12 +100,13 @@ function record(state: State, parts: readonly Part[]): void {
   emit(state, ...kept);
 }
 
-export function followSteps(state: State, steps: readonly RunbookStep[]): void {
-  for (const { document, at } of leavesOf(steps)) {
-    const site = { ...siteOf(state, [String(document.command)], false), at: placeAt(at) };
+export function followSteps(state: State, steps: readonly RunbookStep[], canFail = false): void {
+  const parts = leavesOf(steps).flatMap(({ document, at }) => {
+    const site = { ...siteOf(state, [String(document.command)], canFail), at: placeAt(at) };
     const { nodes: _nodes, ...onHost } = document;
-    record(state, partsOfStep(String(document.nodes) === STAND_IN ? onHost : document, site));
-  }
+    return partsOfStep(String(document.nodes) === STAND_IN ? onHost : document, site);
+  });
+  record(state, untilFailure(parts, siteOf(state, [], canFail)));
 }
 
 const READS_CORDON = /unschedulable|SchedulingDisabled/i;

@@ -74,7 +74,7 @@ export interface PathReader {
   readonly call: (state: State, command: SimpleCommand, run: (command: SimpleCommand) => Status) => Status;
   readonly query: (state: State, program: string, args: readonly string[]) => Output | undefined;
   readonly runProgram: (state: State, command: SimpleCommand) => Status;
-  readonly addSteps: (state: State, steps: readonly RunbookStep[]) => void;
+  readonly addSteps: (state: State, steps: readonly RunbookStep[], canFail?: boolean) => void;
   readonly assigned: (state: State, name: string) => void;
   readonly fanOut: (state: State, items: readonly unknown[], limit: string | undefined, run: (index: number) => Status) => Status;
 }
