@@ -16,6 +16,7 @@ export const HOST_PARTS = {
   'component settings': 'changes settings of a Kubernetes component',
   'new packages': 'installs packages',
   'removed packages': 'removes packages',
+  'unused packages': 'removes unused packages',
   firewall: 'changes firewall rules',
   'open ports': 'opens the firewall',
   network: 'changes the network configuration',

@@ -33,6 +33,7 @@ const SUBJECTS = [
       'plugins/platforms/rke2/bundle-source.ts': ['traefik', 'a component of its releases'],
       'model/effects.ts': ['kured', 'an effect that rules test by its released name'],
       'input/runbooks/commands/programs/kubectl/kubectl.ts': ['kured', 'the commands that have that effect'],
+      'input/runbooks/commands/programs/kubectl/annotations.ts': ['kured', 'the commands that have that effect'],
       'input/runbooks/commands/programs/kubectl/pauses.ts': ['kured', 'the commands that have that effect'],
       'kubernetes/pod-data.ts': ['istio', 'a word in the names of scratch volumes'],
       'gitops/bumps/declared.ts': ['vault', 'Ansible Vault'],

@@ -19,6 +19,7 @@ const RISKS: Readonly<Record<HostPart, WorkRisk | undefined>> = {
   'boot files': undefined,
   capacity: undefined,
   'package versions': ROUTINE,
+  'unused packages': ROUTINE,
   firmware: ROUTINE,
   containers: ROUTINE,
   'startup settings': ROUTINE,

@@ -78,6 +78,10 @@ const ON_NODES = {
     systemctl --dry-run reboot
     apt-get autoremove --dry-run`,
   routine: `
+    apt-get autoremove -y --purge
+    dnf autoremove -y
+    apt-get -y --autoremove --purge upgrade
+    apt-get install -y --auto-remove curl
     apt-get update && apt-get -y upgrade
     apt-get -y -o Dpkg::Options::=--force-confold upgrade
     dnf -y upgrade --security
@@ -156,11 +160,12 @@ const ON_NODES = {
     mysqldump -r /tmp/shop.sql shop
     systemctl --dry-run mask chronyd
     systemctl restart kubelet --dry-run
-    apt-get autoremove -y
-    dnf autoremove -y
+    apt-get autoremove -y open-iscsi
+    dnf autoremove -y nfs-utils
+    apt-mark auto open-iscsi
+    dnf mark remove nfs-utils
+    apt-get remove -y --autoremove open-iscsi
     pacman -Syu --noconfirm firewalld
-    apt-get -y --autoremove upgrade
-    apt-get install -y --auto-remove curl
     apt-get -y -o APT::Get::AutomaticRemove=true upgrade
     apt-get -y -o Dpkg::Options::=--force-confnew upgrade`,
   harm: `
@@ -171,6 +176,10 @@ const ON_NODES = {
 
 const IN_SCRIPTS = {
   nothing: String.raw`
+    kubectl annotate node worker-1 example.com/patched-at="$(date)" ticket=CHG-1 --overwrite
+    kubectl annotate node/worker-1 k8s.acme.io/maintenance-
+    kubectl -n shop annotate deployment web checked=yes
+    kubectl patch node worker-1 -p '{"metadata":{"annotations":{"example.com/ticket":null}}}'
     pg_isready -h db
     pg_dump -h db shop | gzip | aws s3 cp - s3://backups/shop.sql.gz
     psql -h db -Atc 'select count(*) from orders'
@@ -208,6 +217,14 @@ const IN_SCRIPTS = {
     chmod 700 ~/.ssh
     kubectl exec -n shop web-a -- rm /tmp/a`,
   doubt: `
+    kubectl annotate node worker-1 ticket=CHG-1 flannel.alpha.coreos.com/public-ip-overwrite=10.9.9.9
+    kubectl annotate node worker-1 io.cilium.network.ipv4-pod-cidr=10.9.0.0/24
+    kubectl annotate node worker-1 csi.volume.kubernetes.io/nodeid-
+    kubectl annotate node worker-1 ticket=CHG-1 "$(cat more)"
+    kubectl annotate node worker-1 "$(cat key)=1"
+    kubectl annotate namespace shop linkerd.io/inject=enabled
+    kubectl -n shop annotate service web example.com/pool=internal
+    kubectl patch node worker-1 -p '{"metadata":{"annotations":{"a":"b"},"finalizers":null}}'
     psql -h db -c 'select pg_promote()'
     psql -h db -c 'select 1' -f migration.sql
     kubectl exec -n shop web-a -- rm -rf /data
@@ -264,6 +281,7 @@ const IN_SCRIPTS = {
 
 const AS_TASKS = {
   nothing: `
+    k8s: { kind: Node, name: worker-1, definition: { metadata: { annotations: { example.com/ticket: CHG-1 } } } }
     community.general.archive: { path: /etc/kubernetes, dest: /var/backups/kubernetes.tgz }
     copy: { src: /var/lib/kubelet/config.yaml, dest: /var/lib/kubelet/config.yaml.bak, remote_src: true }
     fetch: { src: /etc/hosts, dest: backups/ }
@@ -282,7 +300,10 @@ const AS_TASKS = {
     lineinfile: { path: /etc/sysctl.conf, regexp: '^vm\\.max_map_count', line: vm.max_map_count=262144 }
     uri: { url: "https://chat.example.com/hooks/platform", method: POST, body_format: json, body: { text: done } }
     kubernetes.core.k8s_exec: { namespace: shop, pod: web-a, command: pg_isready }`,
-  routine: 'apt: { upgrade: dist }',
+  routine: `
+    apt: { upgrade: dist }
+    apt: { upgrade: dist, autoremove: true }
+    dnf: { autoremove: true }`,
   doubt: `
     community.general.ufw: { state: enabled }
     apt: { name: nfs-common, state: absent }
@@ -311,7 +332,11 @@ const AS_TASKS = {
     apt: { name: firewalld, state: latest }
     apt: { name: "*", state: absent }
     apt: { name: curl, state: "{{ wanted }}" }
-    apt: { upgrade: dist, autoremove: true }
+    dnf: { name: nfs-utils, autoremove: true }
+    dnf: { name: "*", state: latest, allowerasing: true }
+    k8s: { kind: Node, name: worker-1, definition: { metadata: { annotations: { k3s.io/external-ip: 10.0.0.9 } } } }
+    k8s: { kind: Node, name: worker-1, force: true, definition: { metadata: { annotations: { ticket: CHG-1 } } } }
+    k8s: { kind: Node, name: worker-1, definition: { metadata: { labels: { a: b }, annotations: { rke2.io/a: b } } } }
     dnf: { name: ["*", firewalld], state: latest }
     snap: { name: lxd, state: absent }
     lineinfile: { path: /etc/fstab, regexp: 'swap|/data', state: absent }

@@ -16,6 +16,7 @@ import { applyManifest, contentOf } from './manifests.js';
 import { commandLine, isRetried, runEquivalent, runShell, withoutNulls } from './shell.js';
 import { reportDroppedArguments } from './arguments.js';
 import { noteFootprint } from '../minor-tasks.js';
+import { isNote } from '../../../../kubernetes/annotations.js';
 
 /** The default wait_timeout, from kubernetes.core's plugins/doc_fragments/k8s_wait_options.py. */
 const WAIT_SECONDS = 120;
@@ -23,7 +24,17 @@ const WAIT_SECONDS = 120;
 const flag = (name: string, value: unknown): string[] => (value === undefined ? [] : [`--${name}=${listOf(value).map(textOf).join(',')}`]);
 const kubectl = (call: Call, ...words: readonly unknown[]): Outcome => runEquivalent(call, commandLine('kubectl', ...words));
 
-function objectOf(args: Mapping): { kind: string; words: string[]; spec: Mapping; labels: Mapping } {
+interface DescribedObject {
+  readonly kind: string;
+  readonly words: string[];
+  readonly spec: Mapping;
+  readonly labels: Mapping;
+  readonly annotations: Mapping;
+  /** The task merges its name, labels and annotations into the object, and nothing else. */
+  readonly hasOnlyMetadata: boolean;
+}
+
+function objectOf(args: Mapping): DescribedObject {
   const written = args['definition'] ?? args['resource_definition'];
   const definition = mappingOf(typeof written === 'string' ? fromYaml(written) : written);
   const {
@@ -34,7 +45,12 @@ function objectOf(args: Mapping): { kind: string; words: string[]; spec: Mapping
   } = { ...mappingOf(definition['metadata']), ...args } as Mapping;
   // A custom resource may have the name of a built-in kind, as the Node of Longhorn does.
   const [, group] = /^([\w.-]+\.[\w-]+)\//.exec(textOf(args['api_version'] ?? definition['apiVersion'])) ?? [];
+  const metadata = mappingOf(definition['metadata']);
+  const keys = [...Object.keys(definition), ...Object.keys(metadata)];
+  const isMerged = !isYes(args['force']) && !isYes(args['apply']);
   return {
+    annotations: mappingOf(metadata['annotations']),
+    hasOnlyMetadata: isMerged && keys.every((key) => /^(?:apiVersion|kind|metadata|name|labels|annotations)$/.test(key)),
     kind: [textOf(args['kind'] ?? definition['kind']).toLowerCase(), ...(group ? [group] : [])].join('.'),
     words: [
       ...listOf(name).map(textOf),
@@ -160,7 +176,7 @@ function withManifest(call: Call, verb: readonly string[]): Outcome | undefined 
 }
 
 export function object(call: Call): Outcome {
-  const { kind, words, spec, labels } = objectOf(call.args());
+  const { kind, words, spec, labels, annotations, hasOnlyMetadata } = objectOf(call.args());
   const manifest = call.args()['src'] ?? '-';
   if (call.args()['state'] === 'absent')
     return (!kind && withManifest(call, ['delete'])) || kubectl(call, 'delete', kind ? [kind, ...words] : ['-f', manifest]);
@@ -169,7 +185,10 @@ export function object(call: Call): Outcome {
   if (textOf(spec).includes('restartedAt')) return kubectl(call, 'rollout', 'restart', kind, words);
   if (kind === 'node' && Object.keys(spec).join() === 'taints' && listOf(spec['taints']).length > 0)
     return kubectl(call, 'taint', 'node', words, taintsOf(spec['taints']));
-  if (kind === 'node' && Object.keys(spec).length === 0 && Object.keys(labels).length > 0)
+  const notes = Object.keys(annotations);
+  const hasOnlyNotes = kind === 'node' && notes.every((key) => !hasUnknown(key) && isNote('Node', key));
+  if (hasOnlyNotes && Object.keys({ ...spec, ...labels }).length === 0 && notes.length > 0 && hasOnlyMetadata) return NOTHING;
+  if (hasOnlyNotes && Object.keys(spec).length === 0 && Object.keys(labels).length > 0)
     return kubectl(
       call,
       'label',

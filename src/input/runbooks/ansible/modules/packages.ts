@@ -37,16 +37,17 @@ function footprintOfPackages(names: readonly string[], state: string, onlyUpgrad
 function footprintOfOptions({ state = 'present', autoremove, allowerasing, dpkg_options: dpkgOptions = [] }: Mapping): Footprint {
   const settings = namesOf(dpkgOptions).map((option) => `-oDPkg::Options::=--${option}`);
   const hasUnknownSetting = parseCommand(commandLine('apt-get', settings, 'update')).calls.some(({ unknownFlags }) => unknownFlags?.length);
-  const removesOthers = mayBeOn(autoremove) || mayBeOn(allowerasing);
+  const removal = mayBeOn(allowerasing) ? changing('removed packages') : mayBeOn(autoremove) && changing('unused packages');
   const isUnread = hasUnknownSetting || !KNOWN_STATE.test(textOf(state));
-  return { ...(removesOthers && changing('removed packages')), ...(isUnread && UNKNOWN_FOOTPRINT) };
+  return { ...removal, ...(isUnread && UNKNOWN_FOOTPRINT) };
 }
 
 export function packages(call: Call): Outcome {
   const args = call.args();
   const { name, pkg, package: alias, upgrade, download_only: downloadOnly } = args;
-  const state = args['state'] ?? 'present';
   const program = /^(?:yum|dnf)/.test(call.task.module) ? 'dnf' : 'apt-get';
+  // With `autoremove`, the default state of dnf is `absent` (`ansible-doc dnf`).
+  const state = args['state'] ?? (program === 'dnf' && mayBeOn(args['autoremove']) ? 'absent' : 'present');
   const archive = /kubelet_(\d+\.\d+\.\d+)/.exec(textOf(args['deb']))?.[1];
   const written = archive ? [`kubelet=${archive}`] : namesOf(name ?? pkg ?? alias);
   const names = written.flatMap((entry) => (entry === 'kube*' ? kubeletPackages().filter((one) => one.startsWith('kube')) : entry));

@@ -104,8 +104,8 @@ const remove: Subcommand = {
     }),
 };
 
-/** Only the host knows which packages were installed as dependencies. Pods and volumes may use them all the same. */
-const REMOVES_UNUSED: Reading = onlyTouching(changing('removed packages'));
+/** It removes only what was installed as a dependency and is no longer one (apt-get(8), dnf(8)). A full upgrade may remove as much. */
+const REMOVES_UNUSED: Reading = onlyTouching(changing('unused packages'));
 const removeUnused: Subcommand = { ...remove, read: (args) => (args.operands.length > 0 ? remove.read(args) : REMOVES_UNUSED) };
 
 const packageManager = (dryRun: string, irrelevant: string, upgradeVerbs: string, metadataVerbs: string): Program =>
@@ -127,7 +127,7 @@ const packageManager = (dryRun: string, irrelevant: string, upgradeVerbs: string
 
 const readApt: Program = packageManager(
   's|simulate|d|download-only',
-  'yes assume-yes o|option= t|target-release= f|fix-broken allow-change-held-packages allow-downgrades allow-unauthenticated only-upgrade reinstall no-install-recommends force-yes allow-releaseinfo-change with-new-pkgs m|fix-missing',
+  'yes assume-yes o|option= t|target-release= f|fix-broken allow-change-held-packages allow-downgrades allow-unauthenticated only-upgrade reinstall no-install-recommends force-yes allow-releaseinfo-change with-new-pkgs m|fix-missing auto-remove|autoremove purge',
   'upgrade, full-upgrade, dist-upgrade, safe-upgrade',
   'update, hold, unhold, clean, autoclean',
 );
@@ -140,7 +140,7 @@ const PLAIN_SETTING =
   /^(?:DPkg::(?:Options::=--force-conf(?:old|def)$|Lock::|Use-Pty)|APT::(?:Get::(?:Assume-Yes|Show-|Allow-?(?:downgrades|change-held|Unauth)|Fix-Missing|Upgrade-Allow-New)|Install-)|Acquire::(?:Retries|ForceIPv|\w+::Timeout))/i;
 
 /** apt installs the packages that `upgrade` names, whether or not the host has them (apt(8)). */
-export const apt: Program = (words, command) => {
+const readAptFully: Program = (words, command) => {
   const reading = readApt(words, command);
   const { all, operands, has } = parseArguments(words, 'o|option= t|target-release= only-upgrade *');
   const unread = all('option').filter((setting) => !PLAIN_SETTING.test(setting));
@@ -148,6 +148,12 @@ export const apt: Program = (words, command) => {
   const [verb = '', ...packages] = operands;
   if (!verb.endsWith('upgrade') || reading.footprint !== UPGRADES.footprint) return reading;
   return { ...reading, footprint: joinFootprints([reading.footprint!, footprintOfInstall(packages, has('only-upgrade'))]) };
+};
+
+export const apt: Program = (words, command) => {
+  const reading = readAptFully(words, command);
+  const removesUnused = words.some((word) => /^--auto-?remove$/.test(word)) && reading.effect.kind !== 'read-only';
+  return removesUnused ? { ...reading, footprint: joinFootprints([reading.footprint ?? {}, REMOVES_UNUSED.footprint!]) } : reading;
 };
 
 export const dnf: Program = packageManager(

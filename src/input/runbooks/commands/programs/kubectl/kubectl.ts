@@ -24,11 +24,12 @@ import {
 } from '../../program.js';
 import { withOptions } from '../../options.js';
 import { withWaitGates } from '../node-pools.js';
+import { annotate, patchOfAnnotations } from './annotations.js';
 import { deleteObjects } from './delete.js';
 import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';
 import { editedObjects, queryOf, objectsOf, isWorkloadKind } from './objects.js';
 import { EMBEDDED_OPTIONS, KUBECTL_OPTIONS } from './options.js';
-import { annotationToggles, cronJobToggles } from './pauses.js';
+import { cronJobToggles } from './pauses.js';
 import { createBudget, patchedPolicy } from './policies.js';
 import { run } from './run.js';
 import { rolloutStatus, wait } from './wait.js';
@@ -44,30 +45,6 @@ export const KUBECTL_FLAGS: DeclaredFlags = {
     insecure-skip-tls-verify kubeconfig= kuberc= log-flush-frequency= match-server-version password= profile= profile-output= request-timeout=
     s|server= tls-server-name= token= user= username= v= vmodule= warnings-as-errors
     o|output= template= allow-missing-template-keys show-managed-fields field-manager=`,
-};
-
-/** Annotations that only pause automation, or are notes. */
-const INERT_ANNOTATION = /\/(?:scale-down-disabled|do-not-disrupt|skip-remediation|kured-node-lock|change-cause|description)=/;
-
-const annotate: Subcommand = {
-  irrelevant: 'overwrite all l|selector=',
-  read(args) {
-    const { operands } = args;
-    const sets = (annotation: RegExp): boolean => operands.some((operand) => annotation.test(operand));
-    const changes = operands.filter((operand) => /=|-$/.test(operand));
-    const isInert = changes.length > 0 && changes.every((change) => INERT_ANNOTATION.test(change));
-    return tagged(
-      toggling(
-        { ...(isInert ? INERT : { ...QUICK_CHANGE, description: 'changes annotations' }), keepsWorkloads: true },
-        annotationToggles(changes, args),
-      ),
-      {
-        'pauses-scale-down': sets(/\/(?:scale-down-disabled|do-not-disrupt)=true$/),
-        'pauses-remediation': sets(/\/(?:skip-remediation|paused)=/),
-        'pauses-kured': sets(/\/kured-node-lock=/),
-      },
-    );
-  },
 };
 
 /** A merge patch or JSON patch that only cordons, uncordons or scales. */
@@ -88,7 +65,8 @@ const patch: Subcommand = {
     const { operands, value } = args;
     if (args.has('local')) return READ_ONLY;
     const body = (value('patch') ?? '').replaceAll(/["\s]/g, '');
-    const equivalent = patchAsCommand(body, args) ?? findResult(extensions(), (part) => part.patch?.(body, args));
+    const equivalent =
+      patchAsCommand(body, args) ?? patchOfAnnotations(args) ?? findResult(extensions(), (part) => part.patch?.(body, args));
     if (equivalent) return equivalent;
     const sets = (field: RegExp): boolean => field.test(body) && !body.includes('op:remove');
     const toggles = cronJobToggles(body, args);
