@@ -55,6 +55,8 @@ export interface Concern {
   readonly isClusterUnidentified?: true;
   /** For unknown work: its commands, and the id of everything but their arguments. An entry has these in the place of `bounds.doubt`. */
   readonly inWords?: { readonly command: string | string[]; readonly doubt: string };
+  /** The ids that also bind the name of the plan's only node. Stored entries and baselines may have them. */
+  readonly idsWithNode?: { readonly whole: string; readonly inWords: string | undefined };
   /** What an entry must allow in the worst scenario. `bounds` round that up. */
   readonly needs?: Allowance;
   /** For the harm to a target: its size in the worst scenario. */

@@ -52,6 +52,8 @@ export interface DoubtContent {
   readonly texts: readonly string[];
   /** The commands that produce its unknown values. They are hashed with the texts. */
   readonly origins?: readonly string[];
+  /** The same with the name of the plan's only node, if they have its role. Stored ids may be bound to these. */
+  readonly namedOrigins?: readonly string[];
   /** The commands that an entry shows, and the texts without the arguments of these commands. */
   readonly inWords?: {
     readonly commands: readonly string[];

@@ -2,6 +2,7 @@
 import { parseArgs } from 'node:util';
 import { memoize } from '../../src/model/memoize.js';
 import { kindOf, printCounts } from './concerns.js';
+import { described } from './described.js';
 import { lintPlan, ownConcerns, runBuild, withoutMitigations } from './judge.js';
 import { LAST_RELEASE, lintWithLastRelease, runLastRelease } from './last-release.js';
 import { MUTATED_PAIRS, type Pair, type Plan, WRITTEN_PAIRS } from './pairs.js';
@@ -40,6 +41,15 @@ function printFigures(title: string, pairs: readonly Pair[]): void {
   printCounts('Concerns of the careful plans', kinds);
 }
 
+/** A careful plan that passes needs no configuration. */
+function printDescribed(pairs: readonly Pair[]): void {
+  if (pairs.length === 0) return;
+  const configured = pairs.map((pair) => (passes(pair.careful) ? pair : described(pair)));
+  console.log('\nThe same with rows of commands and tolerations');
+  printShare('Harmful plans that pass', configured, ({ twin }) => passes(twin));
+  printShare('Careful plans that pass', configured, ({ careful }) => passes(careful));
+}
+
 function describeConcerns(plan: Plan): string[] {
   return lint(plan).concerns.map(({ location, rule, message }) => `${location.file}:${location.line} ${rule}: ${message}`);
 }
@@ -62,6 +72,7 @@ function printPairs(selected: readonly Pair[]): void {
   const plans = [...new Set(selected.flatMap(({ careful, twin }) => [careful, twin]))];
   if (options.verbose) for (const plan of plans) printList(plan.name, describeConcerns(plan));
   printFigures('Pairs in test/pairs/cases', WRITTEN_PAIRS.filter(isSelected));
+  if (!options.released) printDescribed(WRITTEN_PAIRS.filter(isSelected));
   printFigures('Mutations of the documented procedures', MUTATED_PAIRS.filter(isSelected));
   printList('Harmful plans that pass', namesOf(selected.filter(({ twin, isHarmless }) => !isHarmless && passes(twin))));
   if (options.released) return;

@@ -9,7 +9,7 @@ import { hasSameSubject, howIdDiffers, OTHER_CONTENT } from './concern-id.js';
 import { howMoved } from '../../model/position.js';
 
 /** A concern, or the bounds that a baseline has recorded of it. */
-type Bounded = Pick<Concern, 'bounds' | 'needs' | 'inWords'>;
+type Bounded = Pick<Concern, 'bounds' | 'needs' | 'inWords' | 'idsWithNode'>;
 
 const idOf = ({ doubt, finding }: Bounds): string | undefined => doubt ?? finding;
 
@@ -55,8 +55,13 @@ export function hasSameCommands(accepted: Pick<Bounds, 'command'>, now: Pick<Bou
 function howContentDiffers(accepted: Bounds, concern: Bounded): string[] {
   const id = idOf(accepted);
   if (id === undefined) return [];
-  if (accepted.command === undefined) return howIdDiffers(id, idOf(concern.bounds) ?? '');
-  return concern.inWords && hasSameCommands(accepted, concern.inWords) ? howIdDiffers(id, concern.inWords.doubt) : [OTHER_CONTENT];
+  const { inWords, idsWithNode } = concern;
+  function differences(own: string, withNode: string | undefined): string[] {
+    const clauses = howIdDiffers(id!, own);
+    return withNode !== undefined && clauses.includes(OTHER_CONTENT) ? howIdDiffers(id!, withNode) : clauses;
+  }
+  if (accepted.command === undefined) return differences(idOf(concern.bounds) ?? '', idsWithNode?.whole);
+  return inWords && hasSameCommands(accepted, inWords) ? differences(inWords.doubt, idsWithNode?.inWords) : [OTHER_CONTENT];
 }
 
 /** Clauses that say how a concern exceeds some bounds. Empty if they cover it. */

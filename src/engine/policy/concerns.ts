@@ -59,8 +59,8 @@ function partsOfTargets(finding: ReportedFinding, timeline: Timeline): Part[] {
 
 function wholeFinding(finding: ReportedFinding, origin: FindingOrigin): Part {
   const { doubt, targets = doubt?.workloads ?? [] } = finding;
-  const { id, ...inWords } = idOfFinding(finding, origin);
-  return { ...inWords, targets, bounds: doubt ? { doubt: id } : { finding: id } };
+  const { id, ...otherIds } = idOfFinding(finding, origin);
+  return { ...otherIds, targets, bounds: doubt ? { doubt: id } : { finding: id } };
 }
 
 /** Adds the concerns to a finding, and drops the texts that its id stands for. */
@@ -78,6 +78,6 @@ export function withConcerns(
   const shared = { ...definedFields({ position }), ...limit };
   const concerns = parts.map((part) => ({ ...part, ...where, cause: { rule, steps }, bounds: { ...part.bounds, ...shared } }));
   if (!doubt?.content) return { ...finding, concerns };
-  const { inWords: _words, origins: _origins, ...content } = doubt.content;
+  const { inWords: _words, origins: _origins, namedOrigins: _named, ...content } = doubt.content;
   return { ...finding, concerns, doubt: { ...doubt, content: { ...content, texts: [] } } };
 }

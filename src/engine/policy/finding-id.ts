@@ -96,9 +96,19 @@ function maskedWords(text: string, masked: string): string[] {
 }
 
 /** The id of a doubt, or of a finding that has no target. Unknown work can also be written as its commands and the id of the rest. */
-export function idOfFinding(finding: ReportedFinding, origin: FindingOrigin): { readonly id: string } & Pick<Concern, 'inWords'> {
+export function idOfFinding(finding: ReportedFinding, origin: FindingOrigin): Ids & Pick<Concern, 'idsWithNode'> {
+  const content = contentOf(finding, origin);
+  const own = idsOfContent(content, finding, origin);
+  if (!content.namedOrigins) return own;
+  const named = idsOfContent({ ...content, origins: content.namedOrigins }, finding, origin);
+  return { ...own, idsWithNode: { whole: named.id, inWords: named.inWords?.doubt } };
+}
+
+type Ids = { readonly id: string } & Pick<Concern, 'inWords'>;
+
+function idsOfContent(content: DoubtContent, finding: ReportedFinding, origin: FindingOrigin): Ids {
   const { rule, plan, doubt, severity, ruled = severity } = finding;
-  const { subject, texts, inWords, origins = [], use = widestUse([]) } = contentOf(finding, origin);
+  const { subject, texts, inWords, origins = [], use = widestUse([]) } = content;
   const hide = (text: string): string => (text === ERROR_MARK ? text : hiddenText(origin.sources, text));
   const ownPlan = doubt && isInPlan(finding) ? plan : undefined;
   const marks = doubt !== undefined && ruled === 'error' ? [ERROR_MARK] : [];

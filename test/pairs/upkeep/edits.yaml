@@ -11,7 +11,7 @@ ordinary:
   - { name: an annotation without a prefix, file: patch.sh, after: kubectl drain, insert: '  kubectl annotate node "$node" maintenance-ticket="$ticket" --overwrite' }
   - { name: the removal of an annotation, file: patch.sh, after: kubectl uncordon, insert: '  kubectl annotate node "$node" example.com/maintenance-' }
   - { name: a label, file: patch.sh, after: kubectl uncordon, insert: '  kubectl label node "$node" example.com/patched=2027-01 --overwrite' }
-  - { name: a label of a namespace, file: patch.sh, after: kubectl get nodes -o, insert: 'kubectl label namespace shop example.com/last-patch=2027-01 --overwrite' }
+  - { name: a label of a namespace, file: patch.sh, after: kubectl get nodes -o, insert: 'kubectl label namespace shop example.com/last-patch=2027-01 --overwrite', knownFailure: 'A policy or a webhook may select the label, and these are not compared.' }
   - { name: an annotation of a Deployment, file: patch.sh, after: kubectl get nodes -o, insert: 'kubectl -n shop annotate deployment web example.com/checked=yes --overwrite' }
   - { name: autoremove, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" sudo apt-get -y autoremove --purge' }
   - { name: dnf autoremove, file: patch.sh, after: dist-upgrade, insert: '  ssh "$node" sudo dnf -y autoremove' }

@@ -30,10 +30,15 @@ const nodeIn: typeof findNodeIn = (word, inventory) => nodesByWord(inventory).ge
 export const nodesNamedIn = (text: string, inventory: Inventory): string[] =>
   (text.match(WORD) ?? []).flatMap((word) => nodeIn(word, inventory)?.node ?? []);
 
-export function withoutNodeNames(text: string, inventory: Inventory, isKept = (_spelling: string): boolean => false): string {
+export function withoutNodeNames(
+  text: string,
+  inventory: Inventory,
+  isKept = (_spelling: string): boolean => false,
+  placeholder = '<node>',
+): string {
   return text.replaceAll(WORD, (word) => {
     const found = nodeIn(word, inventory);
-    return found && !isKept(found.spelling) ? word.replace(found.spelling, '<node>') : word;
+    return found && !isKept(found.spelling) ? word.replace(found.spelling, placeholder) : word;
   });
 }
 

@@ -1,6 +1,6 @@
 /** Binds work to where its unknown values come from, and to how often they are produced. */
 import { withoutDotSlash } from '../../../model/command-pattern.js';
-import type { Inventory } from '../../../model/inventory.js';
+import { findNode, type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { memoize, memoizePerKey } from '../../../model/memoize.js';
 import { folderOf } from '../../../source/paths.js';
 import { significantText } from '../../../source/secrets/significant.js';
@@ -9,6 +9,10 @@ import type { Parsed } from '../../read/fragment.js';
 import { withIncludes } from '../open.js';
 import type { Invocation, ValueOrigin } from '../runbook.js';
 import { withoutNodeNames, withoutPodNames } from './names.js';
+import { hasTrait } from '../../../model/actions.js';
+import { everyStep, type Pair, type Plan, type Step } from '../../../model/plan.js';
+import { resolveHost } from '../hosts.js';
+import { hostsOf } from './step-uses.js';
 
 /** The texts in which the author or the caller of a runbook can name a node. */
 const writtenTexts = memoize((parsed: Parsed): string[] => [
@@ -38,6 +42,25 @@ function withFrequency({ text, loops = 0 }: ValueOrigin, repeated: ReadonlySet<s
   const inLoops = loops > 0 ? [`at loop depth ${loops}`] : [];
   const atPlaces = repeated?.has(text) ? ['at several places'] : [];
   return [...inLoops, ...atPlaces, text].join('\n');
+}
+
+/** The only node that a plan cordons, drains or stops. */
+const subjectNodeOf = memoizePerKey(({ steps }: Plan, inventory: Inventory): string | undefined => {
+  const takesNodes = (step: Step): boolean =>
+    step.kind === 'each' || (step.kind === 'action' && (/^(?:cordon|drain)$/.test(step.action) || hasTrait(step.action, 'stopsHost')));
+  const targets = everyStep(steps).flatMap((step) => (takesNodes(step) && 'nodes' in step ? (step.nodes ?? []) : []));
+  const [node, ...others] = new Set(targets.flatMap((target) => hostsOf(target, inventory)));
+  return others.length === 0 ? node : undefined;
+});
+
+/** A runbook for one node is reused for another by replacing the name, so the origins have the role of that node in its place. */
+export function withRoleOfSubject(origins: readonly string[], { plan, inventory }: Pair): string[] {
+  const name = subjectNodeOf(plan, inventory);
+  const node = name === undefined ? undefined : findNode(inventory, name);
+  if (!node) return [...origins];
+  const role = isControlPlane(node) ? '<the control-plane node>' : '<the worker>';
+  const isOther = (spelling: string): boolean => resolveHost(inventory, spelling) !== name;
+  return origins.map((text) => withoutNodeNames(text, inventory, isOther, role));
 }
 
 /** `own` are the calls of the work, among `all` of its plan. The name of a node counts if it is written down, and not if a snapshot supplies it. */

@@ -6,7 +6,7 @@ import { memoize } from '../../../model/memoize.js';
 import { type Place, placeOf, samePlace, tokens } from '../../../model/place.js';
 import { type ActionStep, actionsOf, type Pair } from '../../../model/plan.js';
 import { widestUse, type DrainState, leastDrained } from '../../../model/use.js';
-import { definedFields, type Json } from '../../../model/values.js';
+import { definedFields, isEqual, type Json } from '../../../model/values.js';
 import { folderOf, baseName } from '../../../source/paths.js';
 import { significantText } from '../../../source/secrets/significant.js';
 import type { Parsed } from '../../read/fragment.js';
@@ -18,7 +18,7 @@ import type { Invocation, RepositoryFiles } from '../runbook.js';
 import { isFalseCopy, splitWork } from './command-words.js';
 import { usedFiles } from './local-files.js';
 import { nodesNamedIn, withoutNodeNames, withoutPodNames } from './names.js';
-import { originsOf } from './origins.js';
+import { originsOf, withRoleOfSubject } from './origins.js';
 import { safeguardsOf } from './safeguards.js';
 import { type StepUse, useOfHosts, stepUses, usesAt, stepContent, drainStateAfter } from './step-uses.js';
 import { formatPosition } from '../../../model/position.js';
@@ -202,7 +202,10 @@ function contentIn({ doubt, evidence, guess }: Finding, pair: Pair, source: Plan
 
 function contentOf(finding: Finding, pair: Pair, source: PlanSource): DoubtContent {
   const { runbook, repository = runbook?.files ?? NO_FILES } = source.parsed;
-  return contentIn(finding, pair, source, repository);
+  const content = contentIn(finding, pair, source, repository);
+  const { origins: namedOrigins = [] } = content;
+  const origins = withRoleOfSubject(namedOrigins, pair);
+  return isEqual(origins, namedOrigins) ? content : { ...content, origins, namedOrigins };
 }
 
 /** If resolving the work exceeds the limits of the reader, the doubt is bound to all that was read. */
