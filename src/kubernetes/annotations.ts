@@ -12,12 +12,15 @@ const owners = lazy((): ReadonlySet<string> => {
 });
 
 /** Annotations of other kinds, such as a Service, an Ingress or a custom resource, are nearly always meant for a controller. */
-const KINDS_WITH_NOTES: ReadonlySet<string> = new Set(['Node', 'Namespace', 'Deployment', 'StatefulSet', 'DaemonSet']);
+const KINDS_WITH_NOTES: ReadonlySet<string> = new Set(['Node', 'Namespace', 'Deployment', 'StatefulSet', 'DaemonSet', 'ConfigMap']);
 
-/** Whether an annotation is only a note for people. A key without a prefix may have a reversed domain, as in `io.example.name`. */
-export function isNote(kind: string, key: string): boolean {
+/** For an annotation or a label. A key without a prefix may have a reversed domain, as in `io.example.name`. */
+export function hasKnownOwner(key: string): boolean {
   const [prefix = '', name] = key.split('/');
   const labels = prefix.toLowerCase().split('.');
   const domains = name === undefined ? labels.slice(1, 2) : labels.slice(-2);
-  return KINDS_WITH_NOTES.has(kind) && !domains.some((label) => owners().has(label));
+  return domains.some((label) => owners().has(label));
 }
+
+/** Whether an annotation is only a note for people. */
+export const isNote = (kind: string, key: string): boolean => KINDS_WITH_NOTES.has(kind) && !hasKnownOwner(key);

@@ -4,14 +4,14 @@ import { lazy } from '../../../model/memoize.js';
 import { baseName } from '../../../source/paths.js';
 import { networkPluginNamedIn } from '../../../kubernetes/network-plugins.js';
 import { type Call, isReadOnlyCall } from '../../../model/effects.js';
-import { hasUnknown, type SimpleCommand } from '../../../source/shell.js';
+import type { SimpleCommand } from '../../../source/shell.js';
 import { editOfCall, printedText } from '../edits/commands.js';
 import { readBalancerCommand, takesOutOfService } from './balancers/reading.js';
 import { memberChangeOnHost } from './etcd-members.js';
 import { binariesOf } from './binaries.js';
 import { isBackupName, isPassive, suggestsDisruption } from './disruptive.js';
 import { INERT, READ_ONLY, type Reading, tagged, UNKNOWN, QUICK_CHANGE, touching } from './program.js';
-import { isKnownProgram, isTool, programOf, programReaders, traitsOf } from './programs.js';
+import { isTool, programOf, programReaders, traitsOf } from './programs.js';
 import { containerCommand } from './programs/kubectl/containers.js';
 import { withoutUnknownVersion, withUnpinnedKubelet } from './versions.js';
 import { type Footprint, joinFootprints, onlyReads, UNKNOWN_FOOTPRINT } from '../../../model/footprint.js';
@@ -20,6 +20,7 @@ import { output } from './programs/files.js';
 import { findFootprint } from './programs/find.js';
 import { absolutePath, inDirectory } from '../footprints/paths.js';
 import { lookUpFootprint } from '../footprints/table.js';
+import { isSentence } from './sentences.js';
 
 /** Reads a command that is an argument of another. */
 export type NestedReader = (command: string | SimpleCommand) => readonly Call[];
@@ -56,16 +57,6 @@ export function readCall(command: SimpleCommand, readNested: NestedReader): Call
     looksDisruptive,
     ...(onlyMentions && { onlyMentionsDisruption: true }),
   };
-}
-
-/** Whether an argument is a text for people, and could not run as a command. reboot(8) of systemd refuses more than one operand. */
-function isSentence(argument: string): boolean {
-  const [first = '', ...rest] = argument.replace(/^--[\w-]+=/, '').match(/\S+/g) ?? [];
-  if (rest.length === 0 || /[;|&`]|\$\(/.test(argument)) return false;
-  const hasOnlyWords = rest.length > 1 && !rest.some((word) => word.startsWith('-'));
-  if (first === 'reboot' || hasUnknown(first)) return hasOnlyWords && !isKnownProgram(rest[0]!);
-  const isScript = /[/=]|\.\w+$/.test(first) || (/[-_]/.test(first) && suggestsDisruption([first], () => false));
-  return !isScript && !isKnownProgram(first) && !lookUpFootprint(first, rest) && !rest.some(isTool);
 }
 
 function readingOf(program: string, command: SimpleCommand, readNested: NestedReader): Reading {

@@ -21,6 +21,7 @@ import { DURATION } from '../../../model/duration.js';
 import { type Footprint, joinFootprints, UNKNOWN_FOOTPRINT, type WorkRisk } from '../../../model/footprint.js';
 import { judgeFootprint } from '../footprints/judge.js';
 import type { StepDraft } from '../../../model/step-document.js';
+import { setsUnselectedLabels } from './unselected-labels.js';
 
 /** Stands for the nodes of a `run` step. No node can have this name. */
 export const OWN_NODES = 'THE-NODE-ITSELF';
@@ -110,6 +111,7 @@ function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): S
   )
     return [document.action === 'reboot' ? { ...run, async: true } : run];
   const effect = soleEffect(effects);
+  if (effect?.kind === 'cluster-step' && inventory && setsUnselectedLabels(effect.document, inventory)) return [];
   if (effect?.kind === 'workloads' && effect.action === 'gate' && inventory) {
     const pods = effect.replicas === undefined ? selectWorkloads(effect.query, inventory).references : [];
     return [

@@ -13,8 +13,8 @@ const SHARED_MEMORY = '/dev/shm/';
 const HOME = /^(?:~[\w-]*|\/root|\/home\/[^/]+)(?:\/(.*))?$/s;
 /** The sources, pins, keys and logins of apt-get(8), apt-key(8) and apt_auth.conf(5). The files of apt.conf(5) can schedule work. */
 const APT_SOURCES = /^\/etc\/apt\/(?:(?:sources\.list|preferences|trusted\.gpg|auth\.conf)(?:\.d|~)?|keyrings)(?:\/|$)/;
-/** Other package sources, and messages for people who log in. */
-const SETTINGS = /^\/(?:etc\/(?:yum\.repos\.d|zypp\/repos\.d)|usr\/share\/keyrings)(?:\/|$)|^\/etc\/(?:motd|issue)$/;
+/** Other package sources, and messages for people who log in (pam_motd(8)). */
+const SETTINGS = /^\/(?:etc\/(?:yum\.repos\.d|zypp\/repos\.d)|usr\/share\/keyrings)(?:\/|$)|^\/etc\/(?:motd(?:\.d\/.+)?|issue)$/;
 const clientPattern = lazyRegex`/bin/(?:kubectl|${setupTools}|${nodeApiClients}|helm|etcdctl|etcdutl|crictl)$`;
 
 /** A copy beside its original, as in `config.yaml.bak` or `config.yaml.20270104`. */

@@ -179,6 +179,9 @@ const IN_SCRIPTS = {
     kubectl annotate node worker-1 example.com/patched-at="$(date)" ticket=CHG-1 --overwrite
     kubectl annotate node/worker-1 k8s.acme.io/maintenance-
     kubectl -n shop annotate deployment web checked=yes
+    kubectl -n shop label deployment web example.com/checked=yes
+    kubectl label node worker-1 example.com/patched="$(cat day)" --overwrite
+    kubectl patch node worker-1 --type=json -p '[{"op":"add","path":"/metadata/annotations/example.com~1a","value":"b"}]'
     kubectl patch node worker-1 -p '{"metadata":{"annotations":{"example.com/ticket":null}}}'
     pg_isready -h db
     pg_dump -h db shop | gzip | aws s3 cp - s3://backups/shop.sql.gz
@@ -222,6 +225,11 @@ const IN_SCRIPTS = {
     kubectl annotate node worker-1 csi.volume.kubernetes.io/nodeid-
     kubectl annotate node worker-1 ticket=CHG-1 "$(cat more)"
     kubectl annotate node worker-1 "$(cat key)=1"
+    kubectl label node worker-1 topology.kubernetes.io/zone="$(cat zone)" --overwrite
+    kubectl -n shop label deployment web app.kubernetes.io/instance=other --overwrite
+    kubectl -n shop label deployment web example.com/owner-
+    kubectl patch node worker-1 --type=json -p '[{"op":"add","path":"/metadata/annotations/k3s.io~1a","value":"b"}]'
+    kubectl patch node worker-1 --type=json -p '[{"op":"move","from":"/spec/podCIDR","path":"/metadata/annotations/a"}]'
     kubectl annotate namespace shop linkerd.io/inject=enabled
     kubectl -n shop annotate service web example.com/pool=internal
     kubectl patch node worker-1 -p '{"metadata":{"annotations":{"a":"b"},"finalizers":null}}'

@@ -2,7 +2,20 @@
 import { dump } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { DRAIN, type Files, lint, loop, PAUSE, READY, REBOOT, run, UNCORDON, WORKERS } from '../../../advice/mistakes/cluster.js';
+import {
+  clusterWith,
+  deployment,
+  DRAIN,
+  type Files,
+  lint,
+  loop,
+  PAUSE,
+  READY,
+  REBOOT,
+  run,
+  UNCORDON,
+  WORKERS,
+} from '../../../advice/mistakes/cluster.js';
 import { onFiles } from '../../../maintenance/shop.js';
 
 const test = suite('the rows of commands');
@@ -40,6 +53,8 @@ for (const command of [
   'chat "Rebooting $node now"',
   'chat "$node is drained, and restarts"',
   'chat "reboot of $node begins"',
+  'chat "[ops] $node: reboot done; drained & rebooted"',
+  'chat Rebooting',
 ])
   test(`a row settles ${command}`, () => {
     assertFails(around(command), 'input/plan');
@@ -48,6 +63,7 @@ for (const command of [
 
 for (const command of [
   'chat cp-1 reboot',
+  'chat cp-1 stopped',
   'chat "sudo systemctl restart kubelet"',
   'chat "echo a; reboot"',
   'chat "rolling-restart all nodes"',
@@ -69,6 +85,13 @@ test('a row does not overrule a known command', () => {
   const weakWait = script(DRAIN, REBOOT, READY, UNCORDON);
   assertFails(withRows(weakWait, { run: 'kubectl wait *', does: 'waits for the reboot' }), 'plan/wrong-wait');
   assertFails(withRows(weakWait, { run: 'reboot', does: 'stops the node' }), 'plan/wrong-wait');
+});
+
+test('a label with an unknown value is a question only if a workload selects it', () => {
+  const labelled = around('kubectl label node "$node" example.com/pool="$(cat pool)" --overwrite');
+  const selecting = deployment('batch', [3, 4], { nodeSelector: { 'example.com/pool': 'batch' } });
+  assertPasses(labelled);
+  assertFails({ ...labelled, 'cluster.json': clusterWith([selecting]) }, 'input/plan');
 });
 
 const FLASH = { run: 'flash --url $node-bmc', does: 'stops $node for 8m' };

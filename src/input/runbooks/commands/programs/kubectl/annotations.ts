@@ -4,7 +4,7 @@ import { isRecord, jsonOrUndefined } from '../../../../../model/values.js';
 import { hasUnknown } from '../../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
 import { INERT, QUICK_CHANGE, type Reading, type Subcommand, tagged, toggling } from '../../program.js';
-import { objectsOf } from './objects.js';
+import { isWorkloadKind, objectsOf } from './objects.js';
 import { annotationToggles } from './pauses.js';
 
 /** Annotations of controllers that only pause automation, or are notes. */
@@ -40,8 +40,26 @@ export const annotate: Subcommand = {
 const onlyField = (value: unknown, name: string): unknown =>
   isRecord(value) && Object.keys(value).join() === name ? value[name] : undefined;
 
+/** Undefined unless a merge patch or a JSON patch only sets or removes annotations. A pointer has `~1` for a slash (RFC 6901). */
+function patchedKeys(patch: unknown): string[] | undefined {
+  const annotations = onlyField(onlyField(patch, 'metadata'), 'annotations');
+  if (!Array.isArray(patch)) return isRecord(annotations) ? Object.keys(annotations) : undefined;
+  const keys = patch.map((operation: unknown) => {
+    const isSimple = isRecord(operation) && /^(?:add|replace|remove)$/.test(String(operation['op']));
+    return isSimple ? /^\/metadata\/annotations\/(.+)$/.exec(String(operation['path']))?.[1]?.replace('~1', '/') : undefined;
+  });
+  return keys.every((key) => key !== undefined) ? keys : undefined;
+}
+
 /** Undefined unless the patch only changes notes. */
 export function patchOfAnnotations({ operands, value }: Arguments): Reading | undefined {
-  const annotations = onlyField(onlyField(jsonOrUndefined(value('patch') ?? ''), 'metadata'), 'annotations');
-  return isRecord(annotations) && areNotes(Object.keys(annotations), operands) ? { ...INERT, keepsWorkloads: true } : undefined;
+  const keys = patchedKeys(jsonOrUndefined(value('patch') ?? ''));
+  return keys && areNotes(keys, operands) ? { ...INERT, keepsWorkloads: true } : undefined;
+}
+
+/** A Service selects pods, and never their controller. So a further label of a workload, under the team's own prefix, is a note too. */
+export function addsNotesToWorkloads(changes: readonly string[], objects: readonly string[]): boolean {
+  const keys = changes.map((change) => /^([^/=]+\/[^=]+)=/.exec(change)?.[1]);
+  const areAdded = keys.length > 0 && keys.every((key) => key !== undefined);
+  return areAdded && objectsOf(objects).kinds.every(isWorkloadKind) && areNotes(keys as string[], objects);
 }

@@ -4,10 +4,11 @@ import type { Caveat } from '../../../../../model/plan.js';
 import { hasUnknown, unknownNames } from '../../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
 import { refused } from '../../options.js';
-import { clusterStep, type Reading, type Subcommand, UNKNOWN } from '../../program.js';
+import { clusterStep, INERT, type Reading, type Subcommand, UNKNOWN } from '../../program.js';
 import { editedObjects, nodesOf, objectsOf } from './objects.js';
 import { podLabelEditOf } from './pod-labels.js';
 import type { StepDraft } from '../../../../../model/step-document.js';
+import { addsNotesToWorkloads } from './annotations.js';
 
 const DRAIN_SWITCHES = ['ignore-daemonsets', 'delete-emptydir-data', 'delete-local-data', 'force', 'disable-eviction'];
 const DRAIN_NUMBERS = ['grace-period', 'skip-wait-for-delete-timeout', 'chunk-size'];
@@ -78,6 +79,7 @@ export const labelOrTaint = (action: 'label' | 'taint'): Subcommand => ({
     const invalid = onlyNodes ? changes.find((change) => !hasUnknown(change) && !isValidChange(action, change)) : undefined;
     if (invalid !== undefined)
       return refused({ key: `invalid ${action}`, reason: `"${invalid}" is not a valid ${action}`, repair: `write ${FORMS[action]}` });
+    if (action === 'label' && addsNotesToWorkloads(changes, objects)) return { ...INERT, keepsWorkloads: true };
     const reading =
       changes.length === 0 ? UNKNOWN : onNodes(objects, args, { action, [action]: changes.length === 1 ? changes[0] : changes });
     const edited = objectsOf(objects).kinds.includes('Namespace') && editedObjects(objects, args);
