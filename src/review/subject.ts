@@ -11,6 +11,7 @@ import type { Sources } from '../report/reporter.js';
 import type { Source } from '../source/source.js';
 import type { ProgressListener } from './host.js';
 import type { Wanted } from '../advice/repair/effect.js';
+import type { RowEntry } from '../model/command-row.js';
 
 /** An input file. */
 export interface Document {
@@ -66,6 +67,8 @@ export interface Subject {
   readonly textOf: (file: string) => string | undefined;
   /** Why the words of a `premortem:` comment cannot be read. */
   readonly problemOfComment: (timeline: number, words: string) => string | undefined;
+  /** Why a row of `commands` is invalid. */
+  readonly problemOfRow: (row: RowEntry) => string | undefined;
   /** The repair of a mistake. Empty if it cannot be written. */
   readonly repairOf: (mistake: Finding) => readonly Change[];
   /** The edits that turn the runbook of a timeline into another plan. Empty if they cannot be written. */

@@ -230,4 +230,18 @@ test('a script opens on its text, and the editor gets the terminal and the line'
   assert.match(readFileSync(join(cwd, 'p.sh'), 'utf8'), '# premortem: changes nothing in the cluster\n./chat.sh\nkubectl get nodes\n');
 });
 
+test('answers a question for all runbooks, and saves the row', async (context) => {
+  const cwd = join(context.folder, 'shop');
+  cpSync(join(root, 'examples/shop/cluster.yaml'), join(cwd, 'cluster.yaml'));
+  writeFileSync(join(cwd, 'p.sh'), 'kubectl cordon worker-8\n./chat.sh\nkubectl uncordon worker-8\n');
+  const session = openTmux(`${process.execPath} ${entry} review p.sh cluster.yaml`, { columns: 80, rows: 24, cwd });
+  context.session = session;
+  await session.wait(/E everywhere/);
+  session.keys('E', 'Enter');
+  await session.wait(/NO IMPACT PREDICTED/);
+  session.keys('W', 'y');
+  await session.wait(/written: .*premortem\.yaml/);
+  assert.match(readFileSync(join(cwd, 'premortem.yaml'), 'utf8'), '{ run: "./chat.sh *", does: changes nothing in the cluster }');
+});
+
 real.run();

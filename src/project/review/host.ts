@@ -56,6 +56,7 @@ import { withoutSecrets } from '../../source/secrets/find.js';
 import { type Edits, editsOf, withEdits } from './edits.js';
 import { ticketText } from '../../report/formats/ticket.js';
 import { wavesPage } from '../../report/maintenance/waves-page.js';
+import { problemOfEntry } from '../../input/runbooks/vocabulary/problems.js';
 
 /** From this many pairs of plan and cluster, they are judged on all cores. */
 const FLEET = 4;
@@ -130,6 +131,7 @@ export function openReviewHost(
       readings: read.readings.map((one) => ({ ...sources.mask(one), answers: one.answers })),
       runbooks: documents.parsed.flatMap(({ file, runbook }) => (runbook ? file : [])),
       textOf: (file) => checked.sources.get(file)?.text,
+      problemOfRow: problemOfEntry,
       problemOfComment: (timeline, words) => problemOfComment(words, simulated[timeline]?.inventory),
       repairOf: (mistake) => repairChanges(mistake, checked, documents.parsed),
       runbookChanges: (timeline, plan) => runbookChanges(simulated[timeline]!, plan, checked, documents.parsed),

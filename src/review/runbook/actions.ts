@@ -10,7 +10,6 @@ import { cursorOf, isAt, openItems, textRows } from './cursor.js';
 import { accepting, answeringGuess, commenting, describeTerms, describing, repairing, type Unreasoned, withReason } from './decisions.js';
 import type { Decision } from './draft.js';
 import type { Item } from './items.js';
-import { problemOfEntry } from '../../input/runbooks/vocabulary/problems.js';
 import { list } from '../../model/list.js';
 
 export interface Action {
@@ -93,7 +92,7 @@ function everywhereAction(state: State, item: Item, { file, rows = [] }: LineAns
   if (!first) return [];
   function settle(does: string): Decision | string {
     const row = { ...(rows.find((one) => one.does.includes('$') === does.includes('$')) ?? first), does };
-    return problemOfEntry(row) ?? describing(state.subject, item, file, row);
+    return state.subject.problemOfRow(row) ?? describing(state.subject, item, file, row);
   }
   const choices = rows.map(({ does }) => does);
   const about = `The answer applies to ${list([...new Set(rows.map(({ run, module }) => `\`${run ?? module}\``))], 'or')}.`;
