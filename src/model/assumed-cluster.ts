@@ -14,6 +14,9 @@ export interface AssumedCluster {
 /** The name of the cluster, the namespace of its applications, and the start of every other name that no input has. */
 export const ASSUMED = 'assumed';
 
+/** The variable with the node for those steps of a document whose node is not clear. Unlike `NODE`, it overrides nothing in the text. */
+export const ASSUMED_NODE = 'ASSUMED_NODE';
+
 /** TEST-NET-1, which no real network uses (RFC 5737, section 3). */
 export const ASSUMED_NETWORK = '192.0.2.';
 

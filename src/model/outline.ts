@@ -20,8 +20,8 @@ export interface Loop {
   readonly upstream?: Upstream | undefined;
 }
 
-/** What the words of a line suggest: that it stops a process, deletes files, takes a member out of etcd, or puts something back. */
-export type Hint = 'stop' | 'delete' | 'leave-etcd' | 'undo';
+/** What the words of a line suggest: that it stops a process, deletes files, takes a member out of etcd, puts something back, or uncordons. */
+export type Hint = 'stop' | 'delete' | 'leave-etcd' | 'undo' | 'uncordon';
 
 /** A line that the simulation leaves out, wholly or in part. */
 export interface OmittedLine {

@@ -113,7 +113,7 @@ export const isIdle = ({ drain, work, unread, unreadCheck }: NodeState): boolean
 function afterUncordon(before: NodeState, step: StepPart): NodeState {
   const { drain, unchecked, paused, weakCheck, failedCheck, strayCheck, unread, unreadCheck, undrainedWork, job } = before;
   const wasIdle = (isIdle(before) && !undrainedWork) || undefined;
-  const endsDrain = wasIdle ?? (step.nodes !== undefined && drain !== undefined && !undrainedWork);
+  const endsDrain = wasIdle ?? (step.nodes !== undefined && drain !== undefined);
   const open = unchecked && { unchecked, paused, weakCheck, failedCheck, strayCheck, unread, unreadCheck };
   const isHasty = unchecked && drain && isStale(before) && !(weakCheck ?? failedCheck ?? unread ?? unreadCheck);
   return { ...open, uncordon: endsDrain ? step : undefined, wasIdle, hastyUncordon: isHasty ? step : undefined, job };
@@ -131,7 +131,9 @@ export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean,
       // A step that is not followed may have moved pods ahead of the drain.
       const work = node.work?.effect === 'unread' ? undefined : node.work;
       const earlier = node.drain ? {} : { undrainedWork: node.undrainedStop ?? work, work: undefined };
-      return { ...node, ...cleared, ...earlier, cordon: step, drain, hasFailed: hasFailed || undefined };
+      // The uncordon is owed to the drain that the work has followed.
+      const cordon = step.nodes && node.drain === 'done' && work ? (node.cordon ?? step) : step;
+      return { ...node, ...cleared, ...earlier, cordon, drain, hasFailed: hasFailed || undefined };
     }
     case 'evict':
       return { ...node, drain: 'done', uncordon: undefined };

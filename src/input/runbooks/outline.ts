@@ -81,10 +81,14 @@ const HINTS: readonly (readonly [Hint, RegExp])[] = [
   ],
 ];
 
+const MAY_UNCORDON =
+  /uncordon|schedul(?!er)|\benabl|\bback (?:in|on|to)|\bre(?:sum|turn|vert|vers)|\bundo|\.\/|\.(?:sh|py)\b|playbook|\bmake .*(?:node|=)|调度|恢复|スケジュ|스케줄|планир/i;
+
 /** Words in another script than the Latin one may mean anything. */
 export function hintsIn(words: string): Hint[] {
   const isForeign = /(?!\p{Script=Latin})\p{Letter}/u.test(words);
-  return HINTS.filter(([, pattern]) => isForeign || pattern.test(words)).map(([hint]) => hint);
+  const hints = HINTS.filter(([, pattern]) => isForeign || pattern.test(words)).map(([hint]) => hint);
+  return MAY_UNCORDON.test(words) ? [...hints, 'uncordon'] : hints;
 }
 
 /** Of another file, only the name is at hand. */

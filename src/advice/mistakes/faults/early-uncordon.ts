@@ -7,6 +7,7 @@ import { definedFields } from '../../../model/values.js';
 import { insertedStep } from '../../catalogue/mitigation.js';
 import { awaitingReboot } from '../../catalogue/recovery.js';
 import type { StepEdit } from '../suspect.js';
+import { isFirstSetup } from '../unrolled/first-setup.js';
 import { isOnOtherNodes, onlyWaits, stretchFrom, type Turn, waitsIn } from '../unrolled/turns.js';
 import type { Fault, Visit } from '../unrolled/visits.js';
 import type { Describe } from './found.js';
@@ -49,7 +50,11 @@ const takesPods = ({ step }: Turn): boolean => hasTrait(step.action, 'hostReturn
 /** The uncordon moves behind the last piece of work, and not out of its loop. */
 export const describeEarlyUncordon: Describe = (visit, { outcome, other }) => {
   const { work } = visit;
-  const { stretch } = stretchFrom(visit, work, (later) => later.step.action === 'drain' || isOnOtherNodes(later, work));
+  const { stretch } = stretchFrom(
+    visit,
+    work,
+    (later) => later.step.action === 'drain' || isOnOtherNodes(later, work) || isFirstSetup(visit, later),
+  );
   const isLast = takesPods(work) ? stretch.findLast(takesPods) === work : outcome.step.effect !== 'unknown' && !outcome.undecidedAt;
   return isLast && !other!.step.unwritten && loopOf(other!) === loopOf(work) ? tooEarly(other!, visit) : undefined;
 };

@@ -144,7 +144,11 @@ function notUndone(visit: Visit, isLate: boolean): Fault {
     message: `this step ${fault}${isLate ? '' : ', and no later step undoes that'}`,
     fault,
     repair: `${hold.repair(step)} after the work`,
-    unread: unreadUndo(visit, visit.turns.slice(last.index, isInPhases(visit) ? undefined : next?.index)),
+    unread: unreadUndo(
+      visit,
+      visit.turns.slice(last.index, isInPhases(visit) ? undefined : next?.index),
+      hasTrait(step.action, 'cordons') ? 'uncordon' : 'undo',
+    ),
     edits: [undoingEdit(visit)],
     ...warningOf(reach, consequence),
   };

@@ -4,7 +4,7 @@ import { callsOf } from '../../../model/effects.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { memoize, memoizePerKey } from '../../../model/memoize.js';
 import { samePlace } from '../../../model/place.js';
-import type { UnrolledPlan, Turn } from './turns.js';
+import { sharesNode, type Turn, type UnrolledPlan } from './turns.js';
 
 const founds = ({ step }: Turn): boolean => callsOf(step).some(({ foundsCluster }) => foundsCluster);
 
@@ -19,8 +19,17 @@ const foundingOf = memoize((turns: readonly Turn[]): Turn[] => {
   return first && founds(first) ? [first] : [];
 });
 
+/** A document that upgrades no cluster may go on to add a node. Its host is prepared by the installations that lead up to the join. */
+function preparesJoin({ plan, turns }: UnrolledPlan, work: Turn): boolean {
+  if (!plan.isProse || work.step.action !== 'upgrade' || turns.some(({ step }) => step.component === 'control-plane')) return false;
+  const next = turns.slice(work.index).find((turn) => turn.step.action === 'add' || showsRunningCluster(turn));
+  return next?.step.action === 'add' && sharesNode(next, work);
+}
+
 /** Whether the line of the work also prepares the host on which a later step creates a cluster. Other hosts may be nodes of another one. */
-export function isFirstSetup({ inventory, turns, turnsOn }: UnrolledPlan, work: Turn): boolean {
+export function isFirstSetup(unrolled: UnrolledPlan, work: Turn): boolean {
+  const { inventory, turns, turnsOn } = unrolled;
+  if (inventory.assumed && preparesJoin(unrolled, work)) return true;
   const [founding] = inventory.assumed ? foundingOf(turns) : [];
   if (!founding || work.index >= founding.index) return false;
   return founding.nodes.some((node) => turnsOn(node).some(({ step }) => samePlace(step.at, work.step.at)));

@@ -42,10 +42,10 @@ export const unreadStep = (
   placeOfCommand(turns.slice(1).find((turn) => turn && runsUnknownProgram(turn.step) && accepts(turn)));
 
 /** The same for a line that may undo a step. A document has other text among its commands, so only suspicious words count there. */
-export function unreadUndo(procedure: UnrolledPlan, turns: readonly Turn[]): Place | undefined {
-  const mayUndo = ({ step }: Turn): boolean => !procedure.plan.isProse || hintsIn(step.command ?? '').includes('undo');
+export function unreadUndo(procedure: UnrolledPlan, turns: readonly Turn[], hint: Hint = 'undo'): Place | undefined {
+  const mayUndo = ({ step }: Turn): boolean => !procedure.plan.isProse || hintsIn(step.command ?? '').includes(hint);
   const unknown = turns.slice(1).find((turn) => runsUnknownProgram(turn.step) && mayUndo(turn));
-  return hintedAfter(procedure, turns, 'unread', 'undo') ?? placeOfCommand(unknown);
+  return hintedAfter(procedure, turns, 'unread', hint) ?? placeOfCommand(unknown);
 }
 
 /** A line after the first of the turns that waits for something unknown. */

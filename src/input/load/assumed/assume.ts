@@ -1,5 +1,5 @@
 /** Makes up a typical cluster for a runbook that has none. See docs/reference/assumed-cluster.md. */
-import { ASSUMED, type AssumedCluster, namesInventedObject } from '../../../model/assumed-cluster.js';
+import { ASSUMED, ASSUMED_NODE, type AssumedCluster, namesInventedObject } from '../../../model/assumed-cluster.js';
 import { uniqueBy } from '../../../model/collections.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { list, plural } from '../../../model/list.js';
@@ -215,8 +215,10 @@ export function assumeCluster(parsed: Parsed, runbook: Runbook): Assumption {
   const parts = procedureOf(parsed.source, runbook)?.parts ?? [];
   const openIn = ({ trial }: Reading): OpenVariables => openVariables(trial, parts, runbook.variables);
   const fill = (open: OpenVariables | undefined, found: Clues): Variables => (open ? nodesFor(open, outlineOf(found).hosts) : new Map());
+  const forReader = (filled: Variables): Variables =>
+    runbook.reader.isProse ? new Map(filled.values().map((node) => [ASSUMED_NODE, node])) : filled;
   const tryWith = (filled: Variables, draft: Clues, known?: readonly Host[]): Reading =>
-    tryOn(parsed, { ...runbook, variables: new Map([...filled, ...runbook.variables]) }, draft, known);
+    tryOn(parsed, { ...runbook, variables: new Map([...forReader(filled), ...runbook.variables]) }, draft, known);
 
   const mentioned = runbook.reader.isProse ? hostsInProse(parsed.source.text) : [];
   const expected = mentioned.map((name): Host => ({ name, role: roleInHostName(name) ?? 'worker' }));
@@ -238,7 +240,7 @@ export function assumeCluster(parsed: Parsed, runbook: Runbook): Assumption {
   const outline = outlineOf(found);
   return {
     inventory: inventoryFor(parsed, outline),
-    variables: new Map([...aliasesIn(last.trial), ...filled]),
+    variables: new Map([...aliasesIn(last.trial), ...forReader(filled)]),
     description: descriptionOf(outline, found, filled),
     inventedVersion: inventedVersionOf(outline, found),
     trial: last.trial,

@@ -9,7 +9,7 @@ import { namedTarget, paceOf, targetOf, withoutPace } from './prose/targets.js';
 import { isFiller, withoutNumber } from './prose/vocabulary.js';
 import type { InstructionScope } from './schedule.js';
 import { type Excerpt, type Session, textOf } from './session.js';
-import { hasDisruptiveLine, isDisruptiveLine, LOGIN, splitCommands } from './transcript.js';
+import { hasDisruptiveLine, isDisruptiveLine, LOGIN, onlyKubectl, splitCommands } from './transcript.js';
 import { pattern } from './words/words.js';
 
 export interface Cue extends InstructionScope {
@@ -57,7 +57,9 @@ export function splitByCues(session: Session, lines: readonly Excerpt[], code: s
   let open: Cue | undefined;
   for (const command of splitCommands(lines)) {
     const [, typed = '', comment = ''] = /^(.*?)(?:(?:^|\s)#(.*))?$/.exec(command.at(-1)!.text) ?? [];
-    const commented = cueOfComment(session, comment, command[0]!, visited);
+    // Beside a command that names its node, a comment can only say where it is typed.
+    const namesNode = onlyKubectl([typed]) && namedTarget(typed, session.inventory) !== undefined;
+    const commented = namesNode ? undefined : cueOfComment(session, comment, command[0]!, visited);
     if (commented?.kind === 'named') visited.push(...commented.nodes);
     const own = commented ?? cueOfCommand(session, command, code);
     const isAtLineEnd = commented !== undefined && typed.trim() !== '';

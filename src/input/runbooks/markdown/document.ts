@@ -99,7 +99,7 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
     if ((index > 0 || kind !== 'heading') && CONCURRENT.test(lastWords) && paceOf(lastWords, 2) === 2)
       for (const other of introducedBy(blocks, index)) concurrent.set(other, sentences.at(-1)!.at);
     outline.together = concurrent.get(block);
-    const isRemark = kind === 'table' && isRemarkTable(session, block, frame.role);
+    const isRemark = kind === 'table' && isRemarkTable(session, block, frame.role, survey.code);
     const aside = frame.role === 'background' && kind !== 'code' ? 'background' : isRemark ? 'description' : undefined;
     const skipped = frame.skipped ?? excluded.get(block) ?? exclusionBy(session, block, aside);
     const isRead = (other: Block): boolean => (excluded.get(other)?.reason ?? REPLACED) === REPLACED;

@@ -2,6 +2,7 @@
 import { upTo } from '../../../model/collections.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { RunbookStep } from '../runbook.js';
+import { titlesOf } from '../tables/columns.js';
 import { FAILURE, type Label, type Reason } from './accounting/labels.js';
 import type { Block } from './blocks.js';
 import { disruptionsOf } from './disruptions.js';
@@ -21,10 +22,10 @@ import {
   sectionsOf,
   titleOf,
 } from './sections.js';
-import type { Sentence } from './sentences.js';
-import { type Excerpt, keyOf, type Session } from './session.js';
+import { inlineCode, type Sentence } from './sentences.js';
+import { type Excerpt, keyOf, type Session, textOf } from './session.js';
 import { acts, runsProcedure } from './surroundings.js';
-import { isDisruptiveLine } from './transcript.js';
+import { hasDisruptiveLine, isDisruptiveLine } from './transcript.js';
 import { says } from './words/words.js';
 
 export type Exclusion = Pick<Label, 'reason' | 'block' | 'problem'>;
@@ -91,8 +92,15 @@ export function excludedBy(blocks: readonly Block[], index: number, sentences: r
   return ['summary', explains ? introducedBy(blocks, index).filter(({ kind }) => kind === 'paragraph') : []];
 }
 
-/** A table that names no node holds no steps if it stands among remarks, or beside commands and without a command or a target of its own. */
-export function isRemarkTable({ inventory, hasCommands }: Session, { text, rows }: Block, role: Role | undefined): boolean {
+/**
+ * Beside code blocks, a table without the titles of a step table that names no node in a command is for comparison or reference.
+ * Another one holds no steps if it names no node, and stands among remarks or has no command or target of its own.
+ */
+export function isRemarkTable({ inventory, hasCommands }: Session, { text, rows }: Block, role: Role | undefined, code: string): boolean {
+  const quoted = rows.flatMap(({ cells }) => cells.flatMap((cell) => inlineCode(cell)));
+  const { action, target } = titlesOf(rows[0]!);
+  const isReference = quoted.length > 0 && (action ?? target) === undefined && !namedTarget(textOf(quoted), inventory);
+  if (isReference && hasDisruptiveLine(code)) return true;
   if (namedTarget(text, inventory)) return false;
   const isStep = ({ text: cell }: Excerpt): boolean =>
     DISRUPTION.test(cell) ||

@@ -9,7 +9,8 @@ import { nodesOf } from '../hosts.js';
 import type { RunbookStep } from '../runbook.js';
 import type { StepDocument } from '../../../model/step-document.js';
 import { isDisruptive } from '../shell/steps.js';
-import { askForNodes, report, type Session } from './session.js';
+import { targetOf } from './prose/targets.js';
+import { askForNodes, assumedNode, report, type Session } from './session.js';
 import { headOf } from './transcript.js';
 
 const programOf = (command: unknown): string => String(command).split(' ', 1)[0]!;
@@ -23,6 +24,15 @@ function isRemoteTool({ command }: StepDocument): boolean {
 
 const CHANGES_HOST = /^(?:host-step|install|manifests|stop-containers|reset-node|kill-all|uninstall-node)$/;
 
+const ON_SERVER = /\betcd|apiserver|certs renew/;
+
+/** On an assumed cluster, work on the control plane does not go to the worker of an earlier section. */
+function withServer({ inventory }: Session, command: string, hosts: readonly string[] | undefined): readonly string[] | undefined {
+  if (!hosts || !inventory.assumed || !ON_SERVER.test(command)) return hosts;
+  const { nodes: servers } = targetOf('control plane', inventory)!;
+  return servers.length === 0 || hosts.some((host) => servers.includes(host)) ? hosts : servers.slice(0, 1);
+}
+
 /** A command for an unnamed host runs on the node of the step before it, or on the only node. Otherwise its node is asked for. */
 export function withHost(session: Session, step: RunbookStep): readonly RunbookStep[] {
   const { at, document } = step;
@@ -33,9 +43,14 @@ export function withHost(session: Session, step: RunbookStep): readonly RunbookS
   if (isRemoteTool(document) || traitsOf(programOf(text)).callsApi) return [{ ...step, document: anywhere }];
   const [command, ...others] = hasTarget(document) ? [] : simpleCommands(text);
   const effects = parseCommand(text).calls.map(({ effect }) => effect.kind);
-  if (!command || !(traitsOf(command.words[0]!).actsOnHost || effects.some((kind) => CHANGES_HOST.test(kind)))) return [step];
+  // A document for a node of the reader's choice may run any program there.
+  const assumed = assumedNode(session);
+  const mayBeOnHost = assumed !== undefined && effects.includes('unknown');
+  if (!command || !(mayBeOnHost || traitsOf(command.words[0]!).actsOnHost || effects.some((kind) => CHANGES_HOST.test(kind))))
+    return [step];
   const all = nodesOf(inventory);
-  const hosts = session.latest ?? (all.length === 1 ? [all[0]!.name] : undefined);
+  const only = all.length === 1 ? all[0]!.name : assumed;
+  const hosts = withServer(session, text, session.latest ?? (only === undefined ? undefined : [only]));
   const stepsOn = (nodes: readonly string[]): RunbookStep[] =>
     (others.length > 0 ? [{ ...document, nodes }] : commandSteps(command, { hosts: nodes, inventory })).flatMap((one) =>
       one['action'] === 'run' && hasTarget(one) ? withHost(session, { at, document: one }) : { at, document: one },

@@ -32,6 +32,11 @@ const isStart = ({ verb, documents = [] }: Clause): boolean =>
 const NOUN = /^(?:node|host|worker|master|kubelet) (?:reboot|restart|drain|shutdown)\W*$/i;
 const ON_CONTROL_PLANE = /\b(?:on|from) (?:the |a |any |your )?(?:control[- ]?plane|master)(?: node)?(?!s| nodes)\b/i;
 
+function namesOnlyWorkers({ inventory }: Session, commands: string): boolean {
+  const { nodes: workers } = targetOf('workers', inventory)!;
+  return namedTarget(commands, inventory)?.nodes.every((node) => workers.includes(node)) === true;
+}
+
 /** Whether a clause starts with its verb and goes on with an article, a node or a component. "Restart counts" and "Node reboot" do not. */
 function isOrder({ inventory }: Session, { text, verb }: Clause): boolean {
   const [before = '', after = ''] = text.replace(verb!.words, '\n').split('\n');
@@ -151,7 +156,8 @@ export function readSentence(outline: Outline, original: Sentence, around: Surro
   const isHeading = around.kind === 'title' || around.kind === 'heading';
   const place = clauses.some(changesCluster) || words.length < 30 || /^for [^,]*:$/i.test(words) ? 'action' : 'place';
   // kubectl does the same wherever it is typed, so its place says nothing about its nodes.
-  const acting = details.split('\n').filter((line) => ON_CONTROL_PLANE.test(words) && line !== '' && !isReadOnlyCommand(line));
+  const isOnControlPlane = ON_CONTROL_PLANE.test(words) || (says(words, 'controlPlane') && namesOnlyWorkers(session, details));
+  const acting = details.split('\n').filter((line) => isOnControlPlane && line !== '' && !isReadOnlyCommand(line));
   const isPlaceOfKubectl = acting.length > 0 && onlyKubectl(acting) && !/<(?:master|control|cp)/i.test(details);
   const frame = frameOf(outline);
   const earlier = { scope: frame.scope, host: frame.host };

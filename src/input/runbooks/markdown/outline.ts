@@ -84,6 +84,9 @@ export function addDeferred({ deferred }: Outline, offset: number): void {
 export const isSameNodes = (a: Pick<Target, 'nodes'> | undefined, b: Pick<Target, 'nodes'> | undefined): boolean =>
   a?.nodes.join() === b?.nodes.join();
 
+/** A remark in parentheses, a purpose or a comparison, as in "to match the version on the master". */
+const ABOUT_OTHERS =
+  /\((?:we|this|it|there|after|once|before|when|no)\b[^()]*\)|\b(?:to (?:match|ensure|keep)|so that|same (?:\w+ ){0,2}as|(?:as|like) (?:(?:you|we) did )?on)\b[^,;:]*/gi;
 const PLACE = new RegExp(`${sourceOf('place')}(.*)`, 'i');
 
 /** Whether a phrase selects nodes in words that are not understood: "on the storage nodes", or a subject with another pace than so far. */
@@ -119,7 +122,7 @@ export function applyLeadIn(
 ): void {
   const { session, visited } = outline;
   const { at } = sentence;
-  const words = inEnglish(sentence.words).replace(/\((?:we|this|it|there|after|once|before|when|no)\b[^()]*\)/i, '');
+  const words = inEnglish(sentence.words).replaceAll(ABOUT_OTHERS, '');
   const frame = frameOf(outline);
   const find = (phrase: string): Target | undefined => targetOf(withoutPace(phrase), session.inventory, visited);
   const place = PLACE.exec(words)?.[1] ?? '';
@@ -158,7 +161,9 @@ export function applyLeadIn(
     const isDefinite = target.nodes.length === 1 || says(find(place) ? place : words, 'controlPlane');
     const peers = /\b(?:one|any|an?) /i.test(withoutPace(words)) ? undefined : target.nodes;
     const first = isDefinite ? { ...target, nodes: target.nodes.slice(0, 1), peers, at } : undefined;
-    if ((frame.inherited?.nodes.length ?? 0) > 0 && (kind !== 'heading' || find(place))) frame.host = find(place) && first?.nodes[0];
+    // "On the worker" leaves a section that has none.
+    const staysInSection = frame.inherited?.nodes.some((node) => isDefinite || target.nodes.includes(node));
+    if (staysInSection && (kind !== 'heading' || find(place))) frame.host = find(place) && first?.nodes[0];
     else if (kind === 'heading' && !first && (says(words.replace(/upgrading/i, 'upgrade'), 'upgrade') || isFiller(target.rest)))
       frame.scope = { ...target, at };
     else if (kind === 'heading' || find(place)) frame.scope = first;

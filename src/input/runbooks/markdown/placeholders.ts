@@ -1,4 +1,5 @@
 /** Fills in the placeholders of commands: `<node-name>`, `{{ node }}`, `NODE_NAME`, an unset `$NODE`, and versions such as `1.34.x`. */
+import { ASSUMED_NODE } from '../../../model/assumed-cluster.js';
 import { findNode } from '../../../model/inventory.js';
 import { lazy } from '../../../model/memoize.js';
 import { lazyRegex, lazyRegexWith } from '../../../model/regex.js';
@@ -86,7 +87,8 @@ export function roleOfPlaceholders(session: Session, line: string, code: string)
 }
 
 /** `<control-plane-ip>` among the steps of a worker is the first control plane node. So are the only one, and that of `upgrade-k8s`. */
-function nodeFor({ inventory }: Session, name: string, line: string, node: string | undefined): string | undefined {
+function nodeFor({ inventory, context }: Session, name: string, line: string, current: string | undefined): string | undefined {
+  const node = current ?? context.variables.get(ASSUMED_NODE);
   const { nodes } = targetOf('control plane', inventory)!;
   if (/\bupgrade-k8s\b/.test(line)) return nodes[0];
   return roleOfName(name) === 'control plane' && (node === undefined ? nodes.length === 1 : !nodes.includes(node)) ? nodes[0] : node;

@@ -12,7 +12,7 @@ import { withoutRepetitions } from './hosts.js';
 import { inOrder } from './order.js';
 import { isGiven } from './outline.js';
 import { type Binding, hasNodePlaceholder } from './placeholders.js';
-import { HOST_WORD, namedTarget, nodeNamed, type Target } from './prose/targets.js';
+import { HOST_WORD, namedTarget, nodeNamed, type Target, targetOf } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
 import { COMMAND } from './sentences.js';
 import { infer, keyOf, remember, report, type Session, setAside, textOf } from './session.js';
@@ -97,7 +97,8 @@ function runLoop(session: Session, instructions: readonly Instruction[], scope: 
   const batch = scope.batch ?? (kind === 'all' ? nodes.length : 1);
   if (registered('platformMarkdown').some((part) => instructions.some(part.mentionsUpgrade)))
     for (const node of nodes) session.upgraded.add(node);
-  if (nodes.length > 1 || (session.cordoned.size > 0 && !session.cordoned.has(nodes[0]!))) session.latest = undefined;
+  const isInHand = session.cordoned.size === 0 || session.latest?.every((node) => session.cordoned.has(node));
+  if (nodes.length > 1 || !isInHand) session.latest = undefined;
   session.login = undefined;
   const steps = inBatches(iterations, batch, at);
   const disruptive = iterations.flat().filter((step) => leavesOf([step]).some(isDisruptive));
@@ -166,10 +167,12 @@ function runUnscoped(session: Session, instructions: readonly Instruction[], ins
   // A placeholder stands for the node that is being upgraded with kubeadm, or that has just been drained.
   const isDrain = /\b(?:drain|cordon) /.test(instruction.text);
   const isInHand = (one: string): boolean =>
-    session.upgraded.has(one) || (!isDrain && hasNodePlaceholder(instruction.text) && session.cordoned.has(one));
+    session.upgraded.has(one) ||
+    (!isDrain && hasNodePlaceholder(instruction.text) && (session.cordoned.has(one) || session.inventory.assumed !== undefined));
   const node = next ?? (session.latest?.length === 1 ? session.latest.find(isInHand) : undefined);
   if (isDrain && !node && hasNodePlaceholder(instruction.text)) session.latest = undefined;
-  const steps = remember(session, instruction.run({ host: instruction.host, node: /<worker/i.test(instruction.text) ? undefined : node }));
+  const fits = !/<worker/i.test(instruction.text) || targetOf('workers', session.inventory)!.nodes.includes(node ?? '');
+  const steps = remember(session, instruction.run({ host: instruction.host, node: fits ? node : undefined }));
   for (const part of registered('platformMarkdown')) part.rememberUpgrade(session, instruction);
   return steps;
 }

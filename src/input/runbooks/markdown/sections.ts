@@ -80,7 +80,7 @@ export function introducedBy(blocks: readonly Block[], index: number): Block[] {
   const { kind, level, items, text } = blocks[index]!;
   const belongs = (next: Block): boolean => {
     if (kind === 'heading') return next.kind !== 'heading' || next.level > level;
-    if (isBoldLine(blocks[index]!)) return next.kind !== 'heading' && !isBoldLine(next);
+    if (isLabel(blocks[index]!)) return next.kind !== 'heading' && !isLabel(next);
     if (next.items.length > items.length) return items.length > 0 ? next.items.includes(items.at(-1)!) : /[:：*]$/.test(text.trim());
     const isDetail =
       ['code', 'table', 'comment'].includes(next.kind) ||
@@ -90,9 +90,9 @@ export function introducedBy(blocks: readonly Block[], index: number): Block[] {
   return upTo(blocks.slice(index + 1, index + LOOKAHEAD), (next) => !belongs(next));
 }
 
-/** People use it as a heading. */
-const isBoldLine = ({ kind, items, text }: Block): boolean =>
-  kind === 'paragraph' && items.length === 0 && /^\*\*[^*\n]+\*\*$/.test(text.trim());
+/** People use a bold line or one such as "Step 2: Drain the node" as a heading. */
+const isLabel = ({ kind, items, text }: Block): boolean =>
+  kind === 'paragraph' && items.length === 0 && /^(?:\*\*[^*\n]+\*\*|step ?\d+\W[^.`\n]{1,80})$/i.test(text.trim());
 
 const ACTION = /\b(?:drain|reboot|restart|shutdown|poweroff|upgrade|delete|reset|stop|scale)\b/g;
 /** A disruptive command without such a word stands for its program. */

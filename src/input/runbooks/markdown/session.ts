@@ -1,4 +1,5 @@
 /** What the instructions of one document share, and how they record what they have read. */
+import { ASSUMED_NODE } from '../../../model/assumed-cluster.js';
 import type { Severity } from '../../../model/finding.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { inBatches, namedNodes } from '../groups.js';
@@ -112,8 +113,17 @@ export function remember(session: Session, steps: readonly RunbookStep[]): reado
   return steps;
 }
 
+/** Without a cluster, a step whose node is open is for the only drained node, or else for the one that was filled in. */
+export function assumedNode({ context, cordoned }: Session): string | undefined {
+  const filled = context.variables.get(ASSUMED_NODE);
+  return filled !== undefined && cordoned.size === 1 ? [...cordoned.keys()][0] : filled;
+}
+
 /** Asks for the nodes of a step whose text leaves them open. Without an answer, that is an error. */
-export function askForNodes({ context }: Session, at: FileSpan, action: string, stepsOn: (node: string) => RunbookStep[]): RunbookStep[] {
+export function askForNodes(session: Session, at: FileSpan, action: string, stepsOn: (node: string) => RunbookStep[]): RunbookStep[] {
+  const { context } = session;
+  const assumed = assumedNode(session);
+  if (assumed !== undefined) return stepsOn(assumed);
   const answer = context.guess({ at, action, reason: 'the node is not clear' });
   const { nodes, batch } = answer?.kind === 'correct' ? answer : {};
   if (nodes) return inBatches(nodes.map(stepsOn), typeof batch === 'number' ? batch : nodes.length, at);

@@ -42,6 +42,7 @@ for (const [text, order] of [
   ['|Step|Action|\n|-|-|\n|1|Disable the firewall|', 'Disable the firewall'],
   [`Disable the firewall. Then mark the node:${fence('kubectl cordon worker-1')}`, 'Disable the firewall.'],
   [`Disable the firewall, then check the node:${fence('kubectl get nodes')}`, 'Disable the firewall'],
+  ['|Tool|Use|\n|-|-|\n|ssh|`sudo reboot`|', 'sudo reboot'],
   ['Delete these namespaces:\n- shop\n- blog', 'Delete these namespaces:'],
   [`Add this line:${fence('a = 0', 'text')}${fence('ssh worker-1 systemctl restart kubelet')}`, 'a = 0'],
   [fence('kubectl get nodes\n# now enable the firewall by hand'), 'enable the firewall'],
@@ -81,6 +82,7 @@ for (const text of [
   `Verify that it looks like this:${fence('maxPods: 5', 'yaml')}`,
   fence('kubectl get node worker-1 -o yaml') + fence('kind: Node', 'yaml'),
   fence('graph TD', 'mermaid'),
+  '|Topic|Search for|\n|-|-|\n|Draining|`kubectl drain`|',
 ])
   test(`does not ask about ${JSON.stringify(text)}`, () => assert.equal(shownBy(STEPS + text), []));
 

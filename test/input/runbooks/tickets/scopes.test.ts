@@ -150,6 +150,13 @@ const CASES = {
     [`# Reboot and more\n## Reboot${fence('ssh cp-1 reboot')}## More${fence('ssh cp-2 reboot')}`, 'reboot cp-1', { SECTION: 'reboo' }],
   ],
   hosts: [
+    [`${fence('kubectl drain worker-1')}Install the version to match the one on the master:${REBOOT}`, 'drain w1; reboot w1'],
+    [`${fence('kubectl drain worker-1')}To match the workers, on cp-2:${REBOOT}`, 'drain w1; reboot cp-2'],
+    [`# Lab of one master\n## Steps\nOn cp-1:${fence('kubectl drain worker-1')}Back on the worker:${REBOOT}`, 'drain w1; reboot w1'],
+    [`On cp-1:${fence('kubectl drain worker-1')}Then:${REBOOT}`, 'drain w1; reboot cp-1'],
+    [fence('kubectl drain worker-1 # from the control plane\nreboot'), 'drain w1; reboot w1'],
+    [`Step 1: Drain the node\n\nIt may take a while:${fence('kubectl drain worker-1')}`, 'drain w1'],
+    [`Step 1: Reboot cp-1\n\nStep 2: Reboot cp-2${fence('ssh cp-2 reboot')}`, 'reboot cp-1; reboot cp-2'],
     [fence('ssh cp-1\nkubectl drain worker-1\nreboot'), 'drain w1; reboot cp-1'],
     [`## Each worker${fence('# On the master\nkubectl drain <node>\n# SSH to the worker\nreboot')}`, `${WORKERS} by 1 (drain; reboot)`],
     [`## Each worker\nOn the master:${fence('uptime\nkubectl drain <node>')}Then:${REBOOT}`, `${WORKERS} by 1 (drain; reboot)`],

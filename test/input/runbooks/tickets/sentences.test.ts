@@ -100,6 +100,46 @@ const ORDINARY = {
     'Test the login page in a browser.',
     'Check all nodes once more.',
   ],
+  'further sentences': [
+    'Close the change in the ITSM tool.',
+    'Log the start time.',
+    'Put a note in the team calendar.',
+    'Notify stakeholders via email.',
+    'Acknowledge the PagerDuty incident.',
+    'Create a Jira issue for any leftovers.',
+    'Schedule the next node for tomorrow.',
+    'Update this runbook with lessons learned.',
+    'Ensure you have a recent etcd backup.',
+    'At least two workers must stay Ready.',
+    'The cluster should be healthy before you begin.',
+    'Maintenance window: Saturday 22:00 to 02:00.',
+    'Set a downtime in Icinga for worker-1.',
+    'Mute the node alerts for an hour.',
+    'Sign off the checklist.',
+    'Get a second pair of eyes on the command.',
+    'Expect a brief spike in latency.',
+    'This step is safe to repeat.',
+    'Note: the drain can take up to 10 minutes.',
+    'Stay on the bridge call until the end.',
+    'Save your terminal log.',
+    'Make sure you are on the right context.',
+    'If anything looks odd, escalate to the platform lead.',
+    'Tick off the node in the tracking sheet.',
+    'Set your Slack status to busy.',
+    'Grab a coffee while the pods move.',
+    'Peer review done',
+    'Both engineers must agree before continuing.',
+    'Update the status page to "resolved".',
+    'Report the outcome at the next stand-up.',
+    'Only one node may be down at any time.',
+    'Read the release notes first.',
+    'Copy the output into the ticket.',
+    'Each worker has 64 GB of memory.',
+    'Remember to log out of the bastion.',
+    'Keep this terminal open.',
+    'Please leave feedback on this page.',
+    'Backups must be less than 24 hours old.',
+  ],
   remarks: [
     'This takes about ten minutes.',
     'The database runs on worker-2 and worker-3.',
@@ -168,11 +208,33 @@ const CARELESS = [
   'If all nodes are Ready, upgrade the remaining workers.',
   'When the ticket is approved, unplug worker-2.',
   'Now do the same on worker-2.',
+  'Power off worker-3 from the iLO.',
+  'Yank the network cable.',
+  'Get remote hands to replace the PSU.',
+  'Upgrade Calico.',
+  'Empty worker-2 as well.',
+  'Take cp-1 offline.',
+  'Finally, re-provision both masters.',
+  'Tear down the old pool.',
+  'Hard-reset the box if it is slow.',
+  'Apply the new sysctls everywhere.',
+  'Resize the VM in vCenter.',
+  'Force-delete any remaining pods.',
+  'Have ops decommission worker-4.',
+  'Please ask the DBA to fail over Postgres.',
+  'Snapshot and then revert the VM.',
+  'Change the kernel parameters in GRUB.',
+  'Change the MTU.',
 ];
 
 for (const sentence of CARELESS)
   test(`an order is a step or a question: ${sentence}`, () => {
     for (const place of ['in the preface', 'at the end', 'in a checklist']) assert.is.not(readingOf(PLACES[place](sentence)), SOUND, place);
   });
+
+// A preface may summarize the commands in such words.
+for (const sentence of ['Then roll the rest of the fleet.', 'Blow away the container images.', 'Let Alice restart the API servers.'])
+  test(`an order among the steps is a step or a question: ${sentence}`, () =>
+    assert.is.not(readingOf(PLACES['at the end'](sentence)), SOUND));
 
 test.run();

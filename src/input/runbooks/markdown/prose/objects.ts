@@ -8,7 +8,9 @@ import { namesSoftware } from './vocabulary.js';
 const PATH = /(?<!\S)[/~]\S/;
 const VERB = /^\S+(?: (?:off|on|out|up|down|back|in|over)\b)?/;
 const AFTER_OBJECT = new RegExp(String.raw` ${sourceOf('preposition')}(?: |$)`, 'i');
-const PRONOUN = /^\s*(?:it|them|this|that)\b/i;
+/** What goes on at the same time is not ordered. */
+const MEANWHILE = / while .*/i;
+const PRONOUN = /^\s*(?:(?:it|them)\b|(?:this|that)\W*$)/i;
 
 /** Whether a phrase names a node, a part of one, a component or a workload. */
 export function namesSystem(phrase: string, inventory: Inventory): boolean {
@@ -39,5 +41,6 @@ export function concernsCluster(order: string, inventory: Inventory, earlier: st
   if (PRONOUN.test(object)) return !says(earlier, 'paperwork') || namesSystem(earlier + object, inventory);
   const record = pattern('recording').exec(order)?.[1] ?? '';
   if (isPaperwork(object, inventory) || isPaperwork(record, inventory)) return false;
-  return namesSystem(order, inventory) || says(order, 'changing');
+  const main = order.replace(MEANWHILE, '');
+  return namesSystem(main, inventory) || says(main, 'changing');
 }
