@@ -1,12 +1,13 @@
 /**
  * What the command of a `run` step does. Commands are parsed in `runbooks/commands/`; later stages use these effects and only print the text.
  */
+import type { PowerChange } from './power.js';
 import type { BalancerCommand } from './balancer-requests.js';
 import type { CallContent } from './edits.js';
 import type { ActionStep, Caveat, InstallerOptions, NodeTarget } from './plan.js';
 import type { Toggle } from './toggle.js';
 import type { Footprint, WorkRisk } from './footprint.js';
-import type { ActionDocument, StepDraft } from './step-document.js';
+import type { StepDraft } from './step-document.js';
 
 /** Effects that are not simulated, but that rules can check for. */
 export const EFFECT_TAGS = [
@@ -102,13 +103,8 @@ export type Effect =
   | { readonly kind: 'uninstall-node' }
   /** Stops the service of a distribution and all its containers. */
   | { readonly kind: 'kill-all'; readonly component: string }
-  /** A step on machines as their hypervisor, BMC or cloud names them. `pooled`: a machine of a node pool is replaced instead. */
-  | {
-      readonly kind: 'power';
-      readonly machines: readonly string[];
-      readonly document: ActionDocument;
-      readonly pooled?: true;
-    }
+  /** A step on machines as their hypervisor, management controller or cloud names them. */
+  | ({ readonly kind: 'power'; readonly machines: readonly string[] } & PowerChange)
   | { readonly kind: 'sleep'; readonly duration: string }
   /** Equivalent to a ChangePlan step. A `host-step` acts on the host where it runs. */
   | { readonly kind: 'host-step' | 'cluster-step'; readonly document: StepDraft }
@@ -216,6 +212,8 @@ export interface Call extends CallContent {
   readonly policy?: PolicyChange | undefined;
   readonly memberChange?: MemberChange;
   readonly balancer?: BalancerCommand;
+  /** It acts on its own host, or on the machine of the management controller in whose shell it runs. */
+  readonly mayRunOnController?: true;
   /** It runs in the shell of a load balancer, so its host is no node. */
   readonly onAppliance?: true;
   /** It blocks until a condition holds, by itself or in a polling loop. */
@@ -232,6 +230,10 @@ export interface Call extends CallContent {
   readonly looksDisruptive?: boolean;
   /** Only a sentence among its arguments does. */
   readonly onlyMentionsDisruption?: true;
+  /** It works on files and runs no command, even if its footprint is not fully known. */
+  readonly onlyFiles?: true;
+  /** It is recognized, but a comment or a row may still say what it stops where that is not simulated. */
+  readonly takesStatement?: true;
   readonly footprint?: Footprint;
   /** The judgement of its footprint: at first on any node, and in a resolved plan where it runs. */
   readonly risks?: readonly WorkRisk[];
@@ -275,7 +277,8 @@ const everyCall = (step: WithEffects, test: (call: Call) => boolean): boolean =>
 const changesMembers = ({ memberChange, subcommand }: Call): boolean => memberChange?.kind === 'restore' || subcommand === 'member remove';
 
 function isUnknownProgram(call: Call): boolean {
-  const { effect, footprint, description, balancer } = call;
+  const { effect, footprint, description, balancer, onlyFiles } = call;
+  if (onlyFiles) return false;
   return effect.kind === 'unknown' && (!footprint || footprint.isUnknown === true) && !description && !balancer && !changesMembers(call);
 }
 

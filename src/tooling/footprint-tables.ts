@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { Ajv } from 'ajv';
 import { HOST_PARTS, REQUESTS } from '../model/footprint.js';
+import { parsePower } from '../model/power.js';
+import { CHANGES_NOTHING, OWN_NODE } from '../model/question.js';
 import { locationOf } from '../source/location.js';
 import { parseYaml } from '../source/yaml/parse.js';
 import { filesBelow, root } from './paths.js';
@@ -14,7 +16,14 @@ const mapOf = (values: object, pattern: string): object => ({ type: 'object', ad
 const TRUE = { const: true };
 const PLACEHOLDER = '<(operands|first|second|last|all but first|all but last|files|value|-[\\w.-]+)( or [^<>]+)?>';
 const TEMPLATE = { type: 'string', pattern: `^(([^<>]*${PLACEHOLDER})+|[/~.])[^<>]*$` };
+const MACHINE = `<(operands|name|-[\\w.-]+)( or (${OWN_NODE}|its default))?>`;
+const MACHINES = `^(${OWN_NODE}|${MACHINE}( ${MACHINE})*)$`;
+const isStatement = (text: string): boolean => text === CHANGES_NOTHING || new RegExp(MACHINES).test(parsePower(text)?.machines ?? '');
+const DOES = { type: 'string', format: 'statement' };
 const EFFECTS = {
+  does: DOES,
+  disrupts: { type: 'string' },
+  on: { type: 'string', pattern: MACHINES },
   reads: oneOrMore(TEMPLATE),
   writes: oneOrMore(TEMPLATE),
   deletes: oneOrMore(TEMPLATE),
@@ -24,9 +33,15 @@ const EFFECTS = {
   calls: oneOrMore({ enum: Object.keys(REQUESTS) }),
   unknown: TRUE,
 };
+const OPTION = closed({
+  ...EFFECTS,
+  values: mapOf(closed({ does: DOES }), '^[^A-Z]+$'),
+  sql: TRUE,
+  cancels: oneOrMore({ enum: Object.keys(EFFECTS) }),
+});
 const ROW = {
   ...EFFECTS,
-  options: mapOf(closed({ ...EFFECTS, sql: TRUE, cancels: oneOrMore({ enum: Object.keys(EFFECTS) }) }), '^(-[^\\s,=]+, )*-[^\\s,=]+=?$'),
+  options: mapOf(OPTION, '^(-[^\\s,=]+, )*-[^\\s,=]+=?$'),
   ignores: { type: 'string', pattern: '^((any|-[^\\s,]+)(\\s+|$))+$' },
   subcommands: mapOf({ $ref: '#/$defs/row' }, ''),
   slow: TRUE,
@@ -34,6 +49,9 @@ const ROW = {
 const PROGRAM = closed({
   ...ROW,
   singleDash: TRUE,
+  noDashes: TRUE,
+  controller: TRUE,
+  onlyFiles: TRUE,
   afterOperands: { type: 'array', items: { type: 'string' } },
   once: { type: 'array', items: { type: 'string' } },
   source: { type: 'string' },
@@ -50,7 +68,7 @@ type Entries = [names: string, row: Record<string, unknown>][];
 
 /** The rows with their sources and examples. */
 export function readFootprintRows(): Entries {
-  const validate = new Ajv().compile<Record<string, Record<string, unknown>>>(SCHEMA);
+  const validate = new Ajv({ formats: { statement: isStatement } }).compile<Record<string, Record<string, unknown>>>(SCHEMA);
   const rows = footprintFiles().flatMap((file): Entries => {
     const { source, documents, problems } = parseYaml(relative(root, file), readFileSync(file, 'utf8'));
     if (problems.length === 0 && validate(documents[0])) return Object.entries(documents[0]);

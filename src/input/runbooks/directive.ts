@@ -11,7 +11,7 @@ import { type StepDocument } from '../../model/step-document.js';
 import { shellComments } from '../../source/shell.js';
 import { unlessRefused } from './context.js';
 import { declaredSteps } from './documents.js';
-import { parseEffect, statableEffects, type StatedEffect, statesEffect, stepOfEffect } from './stated-effects.js';
+import { parseEffect, powerStepIn, statableEffects, type StatedEffect, statesEffect, stepOfEffect } from './stated-effects.js';
 import type { Declared } from './comment-scope.js';
 
 const ON_HOSTS: ReadonlySet<unknown> = new Set([...actionsWith('requiresNodes', 'restartsProcess'), 'gate', 'run']);
@@ -46,6 +46,8 @@ function waitsOf(phrases: string, at: FileSpan, inventory: Inventory | undefined
 }
 
 function writtenSteps(text: string, at: FileSpan): StepDocument[] {
+  const power = powerStepIn(text, at);
+  if (power) return [power];
   const { documents, problems } = parseYaml(at.file, /^[[{]/.test(text) ? text : `{ ${text} }`);
   const steps = documents.flat();
   if (problems.length > 0 || !text.includes(':') || !steps.every(isRecord))

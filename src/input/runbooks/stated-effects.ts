@@ -4,12 +4,15 @@ import { DURATION } from '../../model/duration.js';
 import { type Call, isHarmlessCall } from '../../model/effects.js';
 import { describeRisks, UNKNOWN_FOOTPRINT } from '../../model/footprint.js';
 import type { Inventory } from '../../model/inventory.js';
+import { parsePower, powerChange } from '../../model/power.js';
 import { type EffectKind, OWN_NODE } from '../../model/question.js';
 import { definedFields, omit } from '../../model/values.js';
 import { parseCommand } from './commands/parse.js';
 import { isKnownProgram, isTool, traitsOf } from './commands/programs.js';
+import { powerStep } from './commands/resolve/power.js';
 import { isKnownCommand, risksOfCommand } from './commands/steps.js';
 import { hasTarget, namedNodes } from './groups.js';
+import { resolveHost } from './hosts.js';
 import { type FileSpan, RunbookError, type RunbookStep } from './runbook.js';
 import { type StepDocument } from '../../model/step-document.js';
 
@@ -55,6 +58,18 @@ export function parseEffect(text: string, at: FileSpan): StatedEffect | undefine
   return { at, ...stopped(subject, place, at), duration, isApplied: false };
 }
 
+/** The step of words such as `reboots worker-1`. It has no nodes for `the node`. Undefined for other words. */
+export function powerStepIn(text: string, at: FileSpan): StepDocument | undefined {
+  const { verb, machines = '' } = parsePower(text) ?? {};
+  if (verb === undefined) return undefined;
+  const { document } = powerChange(verb);
+  if (machines === OWN_NODE) return document;
+  const nodes = namesIn(machines);
+  if (nodes.some((name) => isComponent(name) || isWorkload(name) || /^(?:the|for|on)$/.test(name)))
+    throw new RunbookError(at, `expected only nodes or "${OWN_NODE}", as in "reboots $node"`);
+  return { ...document, nodes };
+}
+
 export const statesEffect = (comment: string): boolean => /^\s*premortem:\s*(?:changes +nothing|stops )/.test(comment);
 
 export const stopsSomething = ({ affects, isOnOwnNode }: StatedEffect): boolean => isOnOwnNode || Object.keys(affects).length > 0;
@@ -70,7 +85,10 @@ function fieldsOf({ at, affects, isOnOwnNode, duration }: StatedEffect, hosts: r
 export const isSuspect = ({ looksDisruptive, onlyMentionsDisruption }: Call): boolean =>
   looksDisruptive === true && !onlyMentionsDisruption;
 
-export const isUnexplained = ({ effect, description, balancer }: Call): boolean => effect.kind === 'unknown' && !description && !balancer;
+export function isUnexplained(call: Call): boolean {
+  const { effect, description, balancer, takesStatement } = call;
+  return takesStatement ? !callsInfrastructure(call) : effect.kind === 'unknown' && !description && !balancer;
+}
 
 /**
  * A tool for clusters, machines or clouds can do harm with any subcommand, so no short comment settles its unknown calls. A missing script
@@ -109,10 +127,28 @@ export function statableEffects(document: StepDocument, inventory: Inventory | u
 /** The calls of a command that are not known to be harmless. */
 export const actingCalls = (command: unknown): Call[] => parseCommand(String(command)).calls.filter((call) => !isHarmlessCall(call));
 
+/** Whether a call is known to do more to a node than the effect says. */
+function exceeds({ effect }: Call, { affects }: StatedEffect, inventory: Inventory | undefined): boolean {
+  if (effect.kind !== 'power') return false;
+  if (affects.components || affects.workloads) return true;
+  const known = inventory && powerStep(effect, inventory);
+  if (!known) return false;
+  const stated = affects.nodes?.map((node) => resolveHost(inventory, node)) ?? [];
+  return known.action !== 'reboot' || !namedNodes(known).every((node) => stated.includes(node));
+}
+
+/** Whether an effect describes a power command, which then stays a command. */
+export const describesPower = (effect: StatedEffect, command: string, inventory: Inventory | undefined): boolean =>
+  actingCalls(command).some((call) => call.effect.kind === 'power') && settles(effect, { action: 'run', command }, inventory);
+
+const settles = (effect: StatedEffect, document: StepDocument, inventory: Inventory | undefined): boolean =>
+  statableEffects(document, inventory).includes(stopsSomething(effect) ? 'stops' : 'nothing') &&
+  !actingCalls(document.command).some((call) => exceeds(call, effect, inventory));
+
 /** Gives the effect to a command that it can settle. Every other step stays as it was read. */
 export function withEffect(step: RunbookStep, effect: StatedEffect, inventory: Inventory | undefined): RunbookStep {
   const { document } = step;
-  if (!statableEffects(document, inventory).includes(stopsSomething(effect) ? 'stops' : 'nothing')) return step;
+  if (!settles(effect, document, inventory)) return step;
   effect.isApplied = true;
   // An unknown command is taken to be brief, so that it protects nothing. What it stops is down for as long as work usually takes.
   const work = omit(document, ['duration']) as StepDocument;

@@ -9,7 +9,7 @@ const property = propertyTests(test);
 
 const KNOWN_WORK = ['ssh "$n" sudo systemctl reboot', 'ssh "root@$n" "shutdown -r now"', 'ipmitool -H "$n-bmc" chassis power cycle'];
 const UNKNOWN_WORK = [
-  'ilorest reboot --url "$n-ilo"',
+  'ilocli reboot --url "$n-ilo"',
   'ssh "$n" /opt/acme/flash',
   './cycle-node "$n"',
   'acmectl --host="$n.example.com" apply',

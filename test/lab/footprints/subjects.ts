@@ -16,9 +16,14 @@ export interface Subject {
 
 const CODED_PROGRAMS = join(import.meta.dirname, '../../input/runbooks/footprints/coded-programs.yaml');
 
+/** An example that acts on a machine has words instead of a footprint, and is never run. */
+const withFootprints = (examples: object): string[] =>
+  Object.entries(examples).flatMap(([command, expected]) => (typeof expected === 'string' && expected !== 'unknown' ? [] : command));
+
 export function readSubjects(): Subject[] {
   const rows = [...readFootprintRows(), ...Object.entries(load(readFileSync(CODED_PROGRAMS, 'utf8')))];
-  return rows.map(([names, row]) => ({ programs: names.split(', '), row, examples: Object.keys(row.examples) }));
+  const subjects = rows.map(([names, row]) => ({ programs: names.split(', '), row, examples: withFootprints(row.examples) }));
+  return subjects.filter(({ examples }) => examples.length > 0);
 }
 
 export function footprintOf(command: string): Footprint {

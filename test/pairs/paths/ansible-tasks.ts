@@ -14,7 +14,7 @@ export interface AnsibleStyle {
 }
 
 export const KNOWN_WORK = ['reboot module', 'reboot', 'kubelet upgrade', 'containerd restart', 'ipmitool'] as const;
-export const UNKNOWN_WORK = ['ilorest', 'vendor script', 'unknown module', 'unknown role'] as const;
+export const UNKNOWN_WORK = ['ilocli', 'vendor script', 'unknown module', 'unknown role'] as const;
 type Work = (typeof KNOWN_WORK)[number] | (typeof UNKNOWN_WORK)[number];
 
 export function tasksOf(pick: Pick, style: AnsibleStyle, work: Work, mistake: Mistake): { tasks: Task[]; handlers: Task[] } {
@@ -61,7 +61,7 @@ export function tasksOf(pick: Pick, style: AnsibleStyle, work: Work, mistake: Mi
     'kubelet upgrade': restart('kubelet'),
     'containerd restart': restart('containerd'),
     ipmitool: task('Power cycle the node', 'command', `ipmitool -I lanplus -H ${node}-bmc -U admin -E chassis power cycle`, local),
-    ilorest: task('Reset the server', 'command', `ilorest reboot ForceRestart --url ${node}-ilo`, local),
+    ilocli: task('Reset the server', 'command', `ilocli reboot ForceRestart --url ${node}-ilo`, local),
     'vendor script': task('Update the firmware', 'command', 'fwupdate.sh --apply', onNode),
     'unknown module': firmware,
     'unknown role': task('Update the firmware', 'include_role', { name: 'acme.firmware', ...(style.isLoop && { apply: onNode }) }),

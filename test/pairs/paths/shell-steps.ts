@@ -12,7 +12,7 @@ export interface ShellStyle {
 }
 
 export const KNOWN_WORK = ['reboot', 'kubelet upgrade', 'containerd restart', 'ipmitool'] as const;
-export const UNKNOWN_WORK = ['ilorest', 'racadm', 'vendor script'] as const;
+export const UNKNOWN_WORK = ['ilocli', 'draccli', 'vendor script'] as const;
 export type Work = (typeof KNOWN_WORK)[number] | (typeof UNKNOWN_WORK)[number];
 
 /** Starts a line of a here-document, which must not be indented. */
@@ -84,8 +84,8 @@ export function stepsOf(pick: Pick, style: ShellStyle, work: Work, mistake: Mist
     const commands = {
       'containerd restart': remote(['systemctl restart containerd']),
       ipmitool: `${run}ipmitool -I lanplus -H "$node-bmc" -U admin -E chassis power cycle`,
-      ilorest: `${run}ilorest reboot ForceRestart --url "$node-ilo"`,
-      racadm: `${run}racadm -r "$node-idrac" serveraction powercycle`,
+      ilocli: `${run}ilocli reboot ForceRestart --url "$node-ilo"`,
+      draccli: `${run}draccli -r "$node-idrac" serveraction powercycle`,
       'vendor script': remote(['fwupdate.sh --apply']),
     };
     return [must(commands[work], 'maintenance')];

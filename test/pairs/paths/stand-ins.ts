@@ -82,8 +82,8 @@ for word; do case $word in kubelet=*) load $NODE; word=\${word#*=}; installed=v\
   crictl: 'call crictl || exit 1; load $NODE; [ $ticks -le 3 ] || { ticks=3; save $NODE; }; look $NODE; [ $ready = True ]',
   'needs-restarting': '! call probe',
   ipmitool: POWER,
-  ilorest: POWER,
-  racadm: POWER,
+  ilocli: POWER,
+  draccli: POWER,
   'fwupdate.sh': 'work $NODE reboot',
   // A person goes on only when the node has recovered.
   person: 'for try in 1 2 3 4 5 6; do look "$1"; done; [ $ready = True ] || log stopped',

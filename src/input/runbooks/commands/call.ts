@@ -14,9 +14,10 @@ import { INERT, READ_ONLY, type Reading, tagged, UNKNOWN, QUICK_CHANGE, touching
 import { isTool, programOf, programReaders, traitsOf } from './programs.js';
 import { containerCommand } from './programs/kubectl/containers.js';
 import { withoutUnknownVersion, withUnpinnedKubelet } from './versions.js';
-import { type Footprint, joinFootprints, onlyReads, UNKNOWN_FOOTPRINT } from '../../../model/footprint.js';
+import { type Footprint, joinFootprints, onlyReads, threatensNode, UNKNOWN_FOOTPRINT } from '../../../model/footprint.js';
 import { judged, withFootprint } from './footprint.js';
 import { output } from './programs/files.js';
+import { readingOfStatement } from './programs/power.js';
 import { findFootprint } from './programs/find.js';
 import { absolutePath, inDirectory } from '../footprints/paths.js';
 import { lookUpFootprint } from '../footprints/table.js';
@@ -44,7 +45,7 @@ export function readCall(command: SimpleCommand, readNested: NestedReader): Call
   }
   const suggests = (words: readonly string[]): boolean =>
     suggestsDisruption(words, (text) => readNested(text).some(({ looksDisruptive }) => looksDisruptive));
-  const known = isDisruptive(reading);
+  const known = isDisruptive(reading) ?? (hasOnlyFileNames(reading) ? false : undefined);
   const looksDisruptive = known ?? suggests(command.words);
   const onlyMentions = known === undefined && looksDisruptive && !suggests(command.words.map((word) => (isSentence(word) ? '_' : word)));
   return {
@@ -59,6 +60,9 @@ export function readCall(command: SimpleCommand, readNested: NestedReader): Call
   };
 }
 
+/** The name of a file says nothing about a disruption, unless the node depends on that file. */
+const hasOnlyFileNames = ({ onlyFiles, risks = [] }: Reading): boolean => onlyFiles === true && !threatensNode(risks);
+
 function readingOf(program: string, command: SimpleCommand, readNested: NestedReader): Reading {
   const args = command.words.slice(1);
   const reader = programReaders().get(program);
@@ -69,7 +73,9 @@ function readingOf(program: string, command: SimpleCommand, readNested: NestedRe
   if (onBalancer) return { footprint: onBalancer.effect.kind === 'unknown' ? UNKNOWN_FOOTPRINT : {}, ...onBalancer };
   const readWords = (words: readonly string[]): readonly Call[] => readNested({ words, environment: {}, writes: [] });
   if (program === 'find') return { ...QUICK_CHANGE, footprint: findFootprint(args, (words) => nestedFootprint(readWords(words))) };
-  const read = reader?.(args, command) ?? unknownProgram(program, command);
+  const coded = reader?.(args, command) ?? unknownProgram(program, command);
+  const statement = coded === UNKNOWN ? lookUpFootprint(program, args)?.statement : undefined;
+  const read = statement ? readingOfStatement(statement) : coded;
   const known = traitsOf(program).managesPackages ? withUnpinnedKubelet(read, args) : withoutUnknownVersion(read);
   const container = known.effect.kind === 'unknown' ? containerCommand(program, args) : undefined;
   return container ? inContainer(readWords(container.words), container.namespace) : known;
@@ -118,8 +124,13 @@ function unknownProgram(program: string, { words }: SimpleCommand): Reading {
 }
 
 /** The commands in the arguments of runners such as pdsh, `ansible -a` and `kubectl exec`. */
-function embeddedCalls(program: string, command: SimpleCommand, readNested: NestedReader, { footprint }: Reading): readonly Call[] {
-  if (!footprint?.isUnknown && !footprint?.isInContainer) return [];
+function embeddedCalls(
+  program: string,
+  command: SimpleCommand,
+  readNested: NestedReader,
+  { footprint, onlyFiles }: Reading,
+): readonly Call[] {
+  if (onlyFiles || (!footprint?.isUnknown && !footprint?.isInContainer)) return [];
   const args = command.words.slice(1);
   const isRunner = programReaders().has(program) ? args.some((word) => /^(?:exec|debug|run|rsh|ssh)$/.test(word)) : !isPassive(program);
   if (!isRunner) return [];

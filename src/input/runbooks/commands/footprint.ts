@@ -23,7 +23,8 @@ function withFileTags(reading: Reading, footprint: Footprint): Reading {
       : changedPaths(footprint).map((path) => splitHost(path).path.replace(/\/\*\*(?=\/|$)/, ''));
   if (paths.length === 0) return reading;
   const { writes = [] } = footprint;
-  return tagged(reading, {
+  const crashesHost = paths.includes('/proc/sysrq-trigger');
+  return tagged(crashesHost ? { ...reading, looksDisruptive: true } : reading, {
     'restarts-static-pods': paths.some((path) => IN_MANIFESTS.test(path)),
     'replaces-ca': paths.some((path) => CA_FILE.test(path)),
     'disables-swap-at-boot': writes.includes('/etc/fstab'),
@@ -57,12 +58,19 @@ function impliedFootprint(reading: Reading, program: string): Footprint {
 const mayLeaveHost = (program: string, words: readonly string[]): boolean =>
   suggestsOtherHosts(words) || [program, ...words.flatMap((word) => word.split(/[\s/]+/))].some((name) => traitsOf(name).actsRemotely);
 
+function changesOnlyFiles(footprint: Footprint, program: string): boolean {
+  const { isUnknown, isInContainer, changes = [], calls = [] } = footprint;
+  const copies = traitsOf(program).changesFiles === true && calls.every((request) => request === 'query');
+  return !isUnknown && !isInContainer && changes.length === 0 && changedPaths(footprint).length > 0 && (calls.length === 0 || copies);
+}
+
 /** The reader's own footprint comes first, and then the table of programs. */
 export function withFootprint(reading: Reading, program: string, { words, environment }: SimpleCommand): Reading {
   const row = reading.footprint || !UNSIMULATED.has(reading.effect.kind) ? undefined : lookUpFootprint(program, words.slice(1));
   const stated = reading.footprint ?? row?.footprint ?? impliedFootprint(reading, program);
-  const isForeign = stated.isUnknown && (!row || programReaders().has(program)) && mayLeaveHost(program, words);
+  const onlyFiles = reading.onlyFiles ?? (row?.onlyFiles || changesOnlyFiles(stated, program));
+  const isForeign = stated.isUnknown && !onlyFiles && (!row || programReaders().has(program)) && mayLeaveHost(program, words);
   const footprint = isForeign ? joinFootprints([stated, { calls: ['unknown'] }]) : stated;
-  const result = judged(reading, inDirectory(footprint, environment['PWD']));
+  const result = judged({ ...reading, ...(onlyFiles && { onlyFiles }) }, inDirectory(footprint, environment['PWD']));
   return row && result.effect.kind !== 'unknown' ? { immediate: !row.isSlow, ...result } : result;
 }

@@ -3,6 +3,7 @@ import { registered } from '../../../model/registry.js';
 import type { Call, CommandEffects } from '../../../model/effects.js';
 import { findResult } from '../../../model/collections.js';
 import { simulatedCommand } from '../../../kubernetes/platforms/stand-ins.js';
+import { machineOfController } from '../../../model/power.js';
 import { lazy } from '../../../model/memoize.js';
 import {
   isOutputFile,
@@ -223,5 +224,6 @@ function readCommand(command: SimpleCommand, scope: CommandScope, previous: Call
   const { flow } = scope.result;
   const call = readCall(command, (inner) => readNested(inner, scope));
   scope.result.flow = flow;
-  return [{ ...call, ...(runsUnknownText(command) && runsText()), host }];
+  const target = call.host ?? (call.mayRunOnController && host ? machineOfController(host) : host);
+  return [{ ...call, ...(runsUnknownText(command) && runsText()), host: target }];
 }

@@ -9,7 +9,7 @@ import { type Arguments, parseArguments, withUsage } from './flags.js';
 import { changing, type Footprint, HOST_PARTS } from '../../../model/footprint.js';
 import type { StepDraft } from '../../../model/step-document.js';
 
-export type Reading = Omit<Call, 'program' | 'host'>;
+export type Reading = Omit<Call, 'program'>;
 export type Program = (args: readonly string[], command: SimpleCommand) => Reading;
 
 /** What runbook readers need to know about a program without reading its arguments. */

@@ -7,18 +7,7 @@ import { platformOfService } from '../../../kubernetes/platforms/detect.js';
 import { setupTools } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import type { SimpleCommand } from '../../../source/shell.js';
-import {
-  always,
-  defineProgram,
-  UNKNOWN,
-  type Program,
-  type ProgramGroup,
-  programGroup,
-  QUICK_CHANGE,
-  READ_ONLY,
-  SLOW_INERT,
-  type Traits,
-} from './program.js';
+import { defineProgram, UNKNOWN, type Program, type ProgramGroup, programGroup, QUICK_CHANGE, READ_ONLY, type Traits } from './program.js';
 import { argocd } from './programs/argocd.js';
 import { premortem } from './programs/premortem.js';
 import { crictl, docker, kill, pkill } from './programs/containers.js';
@@ -27,13 +16,11 @@ import { etcdctl } from './programs/etcdctl.js';
 import { changeAccess, copy, dd, link, move, remove, tee, touch } from './programs/files.js';
 import { flux } from './programs/flux.js';
 import { ciliumUpgrade, helm } from './programs/helm.js';
-import { govc, hcloud, incus, multipass, proxmox, vagrant, virsh } from './programs/hypervisors.js';
-import { ipmitool } from './programs/ipmitool.js';
 import { embeddedKubectl, kubectl } from './programs/kubectl/kubectl.js';
 import { conntrack, firewallCmd, iptables, iptablesRestore, ipvsadm, nft } from './programs/netfilter.js';
-import { nixosRebuild, releaseUpgrade, rpmOstree, transactionalUpdate } from './programs/os-updates.js';
+import { releaseUpgrade, transactionalUpdate } from './programs/os-updates.js';
 import { apk, apt, automaticUpgrade, dnf, zypper } from './programs/packages.js';
-import { init, power, shutdown } from './programs/shutdown.js';
+import { power, shutdown } from './programs/shutdown.js';
 import { sleep } from './programs/sleep.js';
 import { service, systemctl } from './programs/systemctl.js';
 import { terraform } from './programs/terraform.js';
@@ -55,8 +42,12 @@ const entriesOf = ({ traits, programs }: ProgramGroup): [string, Entry][] =>
 
 const group = (...args: Parameters<typeof programGroup>): [string, Entry][] => entriesOf(programGroup(...args));
 
-/** For programs that prose may name, and whose footprints are in the table of `footprints/`. */
-const byFootprint: Program = () => UNKNOWN;
+/** For programs that prose may name, and whose rows are in the table of `footprints/`. */
+const byTable: Program = () => UNKNOWN;
+
+const onFiles =
+  (read: Program): Program =>
+  (args, command) => ({ ...read(args, command), onlyFiles: true });
 
 const programTable = lazy(
   (): ReadonlyMap<string, Entry> =>
@@ -70,29 +61,19 @@ const programTable = lazy(
           helm,
           flux,
           argocd,
-          velero: defineProgram({
-            irrelevant: 'n|namespace=',
-            readOnly: 'version, get, backup get, backup describe, backup logs, schedule get, restore get',
-            subcommands: { 'backup create': always(SLOW_INERT) },
-          }),
+          'velero calicoctl': byTable,
           cilium: defineProgram({
             irrelevant: 'n|namespace= context=',
             readOnly: 'status, version',
             subcommands: { upgrade: ciliumUpgrade },
           }),
-          calicoctl: defineProgram({ irrelevant: 'c|config= context=', readOnly: 'get, version, node status' }),
         },
       ),
       ...group(
         { actsRemotely: true },
         {
           'terraform tofu terragrunt': terraform,
-          'qm pct': proxmox,
-          virsh,
-          govc,
-          multipass,
-          hcloud,
-          ipmitool,
+          'qm pct virsh govc multipass hcloud ipmitool': byTable,
         },
         `rke pvesh openstack pulumi cdk helmfile clusterctl kubeone rosa omnictl istioctl virtctl
         oci ibmcloud linode-cli scw vultr-cli civo aliyun`,
@@ -101,7 +82,7 @@ const programTable = lazy(
       ...group({ actsRemotely: true, callsAnyService: true, executesInput: true }, {}, 'socat nc ncat netcat'),
       ...group(
         { actsRemotely: true, executesInput: true },
-        { vagrant, 'incus lxc': incus },
+        { 'vagrant incus lxc': byTable },
         appliances()
           .map(({ program }) => program)
           .join(' '),
@@ -109,10 +90,18 @@ const programTable = lazy(
       ...group({ executesInput: true }, { 'docker nerdctl podman': docker, perl }, 'batch crontab expect python ruby node'),
       ...group({ executesInput: true, runsCommands: true }, {}, 'at'),
       ...group({ informsOperator: true }, {}, 'figlet whiptail dialog notify-send'),
-      ...group({ succeeds: true }, { 'uptime uname whoami id': byFootprint }),
+      ...group({ succeeds: true }, { 'uptime uname whoami id': byTable }),
       ...group(
         { changesFiles: true, succeeds: true },
-        { mv: move, 'cp install': copy, rm: remove, rsync, scp, mkdir: byFootprint, 'chmod chown': changeAccess },
+        {
+          mv: onFiles(move),
+          'cp install': onFiles(copy),
+          rm: onFiles(remove),
+          rsync,
+          scp,
+          mkdir: byTable,
+          'chmod chown': onFiles(changeAccess),
+        },
       ),
       ...group({ actsRemotely: true, runsCommands: true }, {}, 'ssh autossh'),
       ...group({ actsRemotely: true, runsCommands: true, fansOut: true }, {}, 'pdsh clush pssh parallel-ssh salt ansible ansible-playbook'),
@@ -135,7 +124,7 @@ const programTable = lazy(
           shutdown,
           reboot: power('reboot'),
           'poweroff halt': power('shutdown'),
-          'init telinit': init,
+          'init telinit': byTable,
         },
       ),
       ...group(
@@ -149,9 +138,9 @@ const programTable = lazy(
           'vi vim nano': editor,
           sed,
           tar,
-          touch,
+          touch: onFiles(touch),
           wget,
-          ln: link,
+          ln: onFiles(link),
           rmdir: () => QUICK_CHANGE,
         },
         'gzip yq git mail ssh-add ssh-agent ssh-keygen ssh-keyscan kubectx',
@@ -160,9 +149,8 @@ const programTable = lazy(
         {},
         {
           'etcdctl etcdutl': etcdctl,
-          'rpm-ostree': rpmOstree,
+          'rpm-ostree nixos-rebuild': byTable,
           'transactional-update': transactionalUpdate,
-          'nixos-rebuild': nixosRebuild,
           'do-release-upgrade': releaseUpgrade,
           'unattended-upgrade unattended-upgrades dnf-automatic': automaticUpgrade,
           crictl,
@@ -177,13 +165,12 @@ const programTable = lazy(
           tee,
           sleep,
           premortem,
-          dd,
+          dd: onFiles(dd),
           date,
           sysctl,
           'awk gawk': awk,
-          'cat cut df dig du egrep free getent grep head host jq less ls lsblk nproc nslookup pgrep pidof ping journalctl openssl':
-            byFootprint,
-          'ps seq sort ss stat sync tail tr uniq wc which zgrep apt-cache needs-restarting iptables-save ip6tables-save': byFootprint,
+          'cat cut df dig du egrep free getent grep head host jq less ls lsblk nproc nslookup pgrep pidof ping journalctl openssl': byTable,
+          'ps seq sort ss stat sync tail tr uniq wc which zgrep apt-cache needs-restarting iptables-save ip6tables-save': byTable,
           ': [ test true false cd export set echo printf pwd': () => READ_ONLY,
           'modprobe timedatectl hostnamectl hwclock': () => QUICK_CHANGE,
         },

@@ -2,6 +2,7 @@
 import { broadestComponent, distributionOn, simulatedComponents } from '../../../kubernetes/platforms/components.js';
 import { isReadOnly, isReadOnlyCall, risksOf } from '../../../model/effects.js';
 import type { Inventory } from '../../../model/inventory.js';
+import { machineOfController } from '../../../model/power.js';
 import { definedFields } from '../../../model/values.js';
 import { machinesOf } from '../../../model/machines.js';
 import { formatCommand, hasUnknown, quoteWord, type SimpleCommand, unknownNames } from '../../../source/shell.js';
@@ -62,6 +63,8 @@ export interface CommandContext {
   readonly text?: string;
   /** An operator types the command instead of a script running it. */
   readonly isTyped?: boolean;
+  /** A comment or a row says what this power command stops. */
+  readonly isDescribed?: boolean | undefined;
 }
 
 /**
@@ -95,9 +98,11 @@ export function gateTimeout(text: string, { action, gate }: StepDocument): strin
   return timeout === '0' ? '0s' : timeout;
 }
 
-function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): StepDocument[] {
-  const run: StepDocument = { action: 'run', command: text, ...(hosts && { nodes: hosts }) };
+function stepsOf(text: string, { hosts: given, inventory, isTyped, isDescribed }: CommandContext): StepDocument[] {
   const effects = parseCommand(text);
+  const hosts = effects.calls.some(({ mayRunOnController }) => mayRunOnController) ? given?.map(machineOfController) : given;
+  const run: StepDocument = { action: 'run', command: text, ...(hosts && { nodes: hosts }) };
+  if (isDescribed) return [run];
   // The command acts on the load balancer, and not on its host.
   const isUnlisted = (host: string): boolean => inventory !== undefined && !hasUnknown(host) && !machinesOf(inventory).has(host);
   const isOnUnlistedAppliance = effects.calls.some(({ onAppliance }) => onAppliance) && hosts?.every(isUnlisted) === true;

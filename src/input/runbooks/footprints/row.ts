@@ -1,15 +1,17 @@
-/** The format of the table of programs, and the footprint that one of its rows gives to a call. CONTRIBUTING.md describes the format. */
+/** The format of the table of programs, and what one of its rows says about a call. CONTRIBUTING.md describes the format. */
 import { findResult } from '../../../model/collections.js';
 import { changing, type Footprint, type HostPart, joinFootprints, type Request, UNKNOWN_FOOTPRINT } from '../../../model/footprint.js';
 import { memoize } from '../../../model/memoize.js';
+import { lookUp } from '../../../model/values.js';
 import { matchesGlob } from '../../../source/glob.js';
 import { baseName } from '../../../source/paths.js';
 import { type Arguments, parseArguments } from '../commands/flags.js';
 import { isSqlQuery } from './sql.js';
+import { actsOnMachines, type Stated, type Statement, statementOf } from './statement.js';
 
 type OneOrMore<T> = T | readonly T[];
 
-export interface Effects {
+export interface Effects extends Stated {
   readonly reads?: OneOrMore<string>;
   readonly writes?: OneOrMore<string>;
   readonly deletes?: OneOrMore<string>;
@@ -23,6 +25,8 @@ export interface Effects {
 }
 
 export interface OptionRow extends Effects {
+  /** The effects of each value, in lower case. Any other value is unknown. */
+  readonly values?: Readonly<Record<string, Stated>>;
   /** Its value is SQL, which either queries or changes data. */
   readonly sql?: true;
   /** The effects of its row that the option turns off. */
@@ -38,6 +42,12 @@ export interface Row extends Effects {
   readonly subcommands?: Readonly<Record<string, Row>>;
   /** Long options have one dash, so letters cannot be combined. */
   readonly singleDash?: true;
+  /** Its options have the form `NAME=VALUE`, without dashes. */
+  readonly noDashes?: true;
+  /** It names the management controllers of the machines that it acts on. */
+  readonly controller?: true;
+  /** It works on files whatever its options, apart from those that the row marks as unknown. */
+  readonly onlyFiles?: true;
   /** The only options that may follow an operand. The program takes any other for an operand. */
   readonly afterOperands?: readonly string[];
   /** The options whose values build on each other, so that a call which repeats one is unknown. */
@@ -49,6 +59,8 @@ export interface Row extends Effects {
 export interface RowMatch {
   readonly footprint: Footprint;
   readonly isSlow: boolean;
+  readonly onlyFiles: boolean;
+  readonly statement: Statement | undefined;
 }
 
 const listOf = <T extends string>(value: OneOrMore<T> | undefined): readonly T[] => (typeof value === 'string' ? [value] : (value ?? []));
@@ -142,8 +154,14 @@ function isAmbiguous(rows: readonly Row[], words: readonly string[], args: Argum
 /** The option parsers of Go and MySQL accept a value after a switch. */
 const SWITCHED_OFF = /^(?:0|f|false|off)$/i;
 
+/** The words after the subcommand, and the value of `<name>` in it. */
+interface Rest {
+  readonly words: readonly string[];
+  readonly name?: string | undefined;
+}
+
 /** `rows` are the program and its subcommands, whose options and effects add up. */
-function applyRows(rows: readonly Row[], words: readonly string[]): RowMatch {
+function applyRows(rows: readonly Row[], { words, name }: Rest): RowMatch {
   const declared = rows.map(declarationsOf).join(' ');
   const args = parseArguments(words, declared);
   const options = rows.flatMap((row) => Object.entries(row.options ?? {})).map(([key, effects]) => ({ names: spellingsOf(key), effects }));
@@ -152,40 +170,62 @@ function applyRows(rows: readonly Row[], words: readonly string[]): RowMatch {
   const cancelled = Object.fromEntries(switchedOn.flatMap(({ effects }) => listOf(effects.cancels)).map((key) => [key, undefined]));
   // getopt_long(3) accepts the start of a name.
   const abbreviatesOption = (flag: string): boolean =>
-    flag.startsWith('--') && options.some(({ names }) => names.some((name) => name.startsWith(flag.slice(2))));
+    flag.startsWith('--') && options.some(({ names }) => names.some((one) => one.startsWith(flag.slice(2))));
   const unknown = declared.includes('*') ? args.unknown.filter(abbreviatesOption) : args.unknown;
+  const ofValues = given.flatMap(({ names, effects: { values } }) =>
+    values ? [lookUp(values, args.value(names.at(-1)!)!.toLowerCase())] : [],
+  );
+  const stated = [...switchedOn.map(({ effects }) => effects), ...ofValues].map((effects) => ({ ...effects, ...cancelled }));
+  const isUnclear = ofValues.includes(undefined) || isAmbiguous(rows, words, args);
+  const call = { args, name, isController: rows[0]!.controller === true, isAmbiguous: isUnclear, unknownFlags: unknown };
+  const ofRow = { ...rows.at(-1)!, ...cancelled };
   const footprint = joinFootprints([
     ...rows.map((row) => footprintOf({ ...row, ...cancelled }, args, [])),
     ...given.map(({ names, effects }) => footprintOf(effects, args, args.all(names.at(-1)!))),
-    unknown.length > 0 || isAmbiguous(rows, words, args) ? UNKNOWN_FOOTPRINT : {},
+    unknown.length > 0 || isUnclear || [ofRow, ...stated].some(actsOnMachines) ? UNKNOWN_FOOTPRINT : {},
   ]);
-  return { footprint, isSlow: rows.some(({ slow }) => slow) };
+  const mayDoMore = given.some(({ effects }) => effects.unknown) || args.unknown.some(abbreviatesOption);
+  const onlyFiles = rows[0]!.onlyFiles === true && !mayDoMore;
+  return { footprint, isSlow: rows.some(({ slow }) => slow), onlyFiles, statement: statementOf(ofRow, stated, call) };
 }
 
-/** The words without those of a subcommand. Undefined if they have another, or if an unknown option may have taken it as its value. */
-function withoutSubcommand(name: string, words: readonly string[], declared: string): readonly string[] | undefined {
-  let rest = words;
-  for (const pattern of name.split(' ')) {
-    const { operands, unknown } = parseArguments(rest, declared, true);
-    if (pattern === '') return operands.length === 0 ? rest : undefined;
+const NAME = '<name>';
+
+/** The text that stands for `<name>` in a word that matches its pattern. It has no slash. */
+function nameIn(word: string, pattern: string): string | undefined {
+  const [before = '', after] = pattern.split(NAME).map((part) => part.split('*').map(RegExp.escape).join('.*'));
+  return after === undefined ? undefined : new RegExp(`^${before}([^/]+)${after}$`).exec(word)?.[1];
+}
+
+/** Removes the words of a subcommand. Undefined if the call has another, or if an unknown option may have taken it as its value. */
+function withoutSubcommand(subcommand: string, call: Rest, declared: string): Rest | undefined {
+  let { words, name } = call;
+  for (const pattern of subcommand.split(' ')) {
+    const { operands, unknown } = parseArguments(words, declared, true);
+    if (pattern === '') return operands.length === 0 ? { words, name } : undefined;
     if (operands.length === 0 || unknown.length > 0) return undefined;
-    if (!matchesGlob(operands[0]!, pattern, 'python')) return undefined;
-    rest = rest.toSpliced(-operands.length, 1);
+    if (!matchesGlob(operands[0]!, pattern.replace(NAME, '*'), 'python')) return undefined;
+    name ??= nameIn(operands[0]!, pattern);
+    words = words.toSpliced(-operands.length, 1);
   }
-  return rest;
+  return { words, name };
 }
 
-function descend(rows: readonly Row[], words: readonly string[]): RowMatch | undefined {
+function descend(rows: readonly Row[], call: Rest): RowMatch | undefined {
   const { subcommands } = rows.at(-1)!;
-  if (!subcommands) return applyRows(rows, words);
+  if (!subcommands) return applyRows(rows, call);
   const declared = rows.map(declarationsOf).join(' ');
   return findResult(Object.entries(subcommands), ([names, row]) => {
-    const rest = findResult(names.split(/, */), (name) => withoutSubcommand(name, words, `${declared} ${declarationsOf(row)}`));
+    const rest = findResult(names.split(/, */), (name) => withoutSubcommand(name, call, `${declared} ${declarationsOf(row)}`));
     return rest && descend([...rows, row], rest);
   });
 }
 
-/** Undefined if the row does not have the subcommand of the call. */
-export function matchRow(row: Row, words: readonly string[]): RowMatch | undefined {
-  return descend([row], row.singleDash ? words.map((word) => word.replace(/^-(?=\w)/, '--')) : words);
+function withTwoDashes({ singleDash, noDashes }: Row, word: string): string {
+  if (singleDash) return word.replace(/^-(?=\w)/, '--');
+  return noDashes ? word.replace(/^(?=\w[\w:.-]*=)/, '--') : word;
 }
+
+/** Undefined if the row does not have the subcommand of the call. */
+export const matchRow = (row: Row, words: readonly string[]): RowMatch | undefined =>
+  descend([row], { words: words.map((word) => withTwoDashes(row, word)) });

@@ -4,6 +4,7 @@ import { milliseconds } from '../../../model/duration.js';
 import { type Call, type EffectTag, isHarmlessCall, isReadOnlyCall } from '../../../model/effects.js';
 import { isEarlyPoll } from '../../../model/gate-command.js';
 import type { Place } from '../../../model/place.js';
+import { powerChange } from '../../../model/power.js';
 import {
   type CheckPart,
   type NodeEffect,
@@ -188,7 +189,7 @@ function otherParts(call: Call, site: Site): Part[] {
   if (balancer) return [step('other', undefined, site, { alsoNeeds: 'put-back' })];
   if (tags?.some((tag) => ORDERED.includes(tag)) || memberChange) return [step('change', host, site, { alsoNeeds: 'in-order' })];
   if (isHarmlessCall(call)) return [];
-  const isUnknown = !description && (!footprint || footprint.isUnknown === true);
+  const isUnknown = !description && !call.onlyFiles && (!footprint || footprint.isUnknown === true);
   if (isUnknown) return [step('unknown', mentioned ?? host, site, { looksDisruptive })];
   const isOnHost = risks.some(({ kind }) => kind !== 'remote');
   return isOnHost ? [step('change', host, site)] : [];
@@ -205,8 +206,14 @@ function partsOfCall(call: Call, text: string, outer: Site): Part[] {
       return partsOfStep(effect.document, site);
     case 'cluster-step':
       return partsOfStep(effect.document, { ...site, host: undefined });
-    case 'power':
-      return partsOfStep({ ...effect.document, nodes: mentioned === undefined ? effect.machines : [mentioned] }, site);
+    case 'power': {
+      // A machine that is erased is expected to return under its name.
+      const document = effect.erases ? powerChange('resets').document : effect.document;
+      // An address or a numeric ID may belong to any node.
+      const isUnnamed = mentioned === undefined && effect.machines.every((machine) => /^[\d.]+$/.test(machine));
+      if (isUnnamed && document.action === 'reboot') return [step('unknown', undefined, site, { looksDisruptive: true })];
+      return partsOfStep({ ...document, nodes: mentioned === undefined ? effect.machines : [mentioned] }, site);
+    }
     case 'sleep':
       return partsOfStep({ action: 'wait', duration: effect.duration }, site);
     case 'workloads':

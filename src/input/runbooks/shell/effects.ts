@@ -1,4 +1,5 @@
 /** Adds the steps of a program call to the plan. */
+import { describesPower } from '../stated-effects.js';
 import { machinesOf } from '../../../model/machines.js';
 import { onlyReads } from '../../../model/footprint.js';
 import { lazyRegex } from '../../../model/regex.js';
@@ -153,6 +154,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
           text: commandText(state, command),
           inventory: session.context.inventory,
           isTyped: state.isTyped,
+          isDescribed: state.statedEffect && describesPower(state.statedEffect, formatCommand(command), session.context.inventory),
         });
   if (documents.some((document) => document.action === 'cordon' || isDisruptive({ document }))) noteCluster(state, command);
   const stopped = idiomStep(state, command);

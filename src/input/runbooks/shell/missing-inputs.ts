@@ -35,8 +35,11 @@ function isSameStep(a: readonly StepDocument[], b: readonly StepDocument[]): boo
   return a.map(isUnrecognized).join() === b.map(isUnrecognized).join();
 }
 
-const isForeign = ({ words: [program = '', verb] }: SimpleCommand): boolean =>
-  !programReaders().has(baseName(program)) || (program === 'helm' && verb === 'upgrade');
+function isForeign(command: SimpleCommand): boolean {
+  const [program = '', verb] = command.words;
+  if (program === 'helm' && verb === 'upgrade') return true;
+  return !programReaders().has(baseName(program)) && parseCommand(formatCommand(command)).calls[0]?.effect.kind !== 'power';
+}
 
 /** Such as `crictl rm $(crictl ps -q)`, whose operands are containers or processes. It is judged by the node on which it runs. */
 function takesLocalIds(command: SimpleCommand): boolean {

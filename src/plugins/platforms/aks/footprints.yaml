@@ -6,6 +6,20 @@ az:
     ssh, acr run, acr build: { unknown: true }
     '* list, * * list, * * * list, * * * * list, * show, * * show, * * * show, * * * * show': { calls: query, ignores: any }
     '* get-upgrades, * * get-upgrades, * get-versions, * get-instance-view, vmss list-instances': { calls: query, ignores: any }
+    # az waits for an operation, but the operating system is not known to be up by then.
+    vm:
+      ignores: -g= --resource-group= --ids=
+      options:
+        -n, --name=: {}
+      subcommands:
+        restart, redeploy: { does: reboots <--name> <--ids> <operands>, ignores: --no-wait }
+        stop, deallocate:
+          does: shuts down <--name> <--ids> <operands> and waits
+          options:
+            --no-wait: { does: shuts down <--name> <--ids> <operands> }
+        start: { does: starts <--name> <--ids> <operands>, ignores: --no-wait }
+        delete: { does: deletes <--name> <--ids> <operands>, ignores: --no-wait -y --yes }
+        reimage: { does: reimages <--name> <--ids> <operands>, ignores: --no-wait }
     version, account get-access-token, storage blob exists: { calls: query, ignores: any }
     login, logout, account set: { calls: login, writes: ~/.azure, ignores: any }
     aks get-credentials:
@@ -47,4 +61,5 @@ az:
     az aks get-credentials -g prod -n prod: { writes: [~/.kube/config], calls: [login] }
     az storage blob upload -c backups -f a.txt: { calls: [backup] }
     az storage blob download -c backups -n a.txt -f out: { writes: [out], calls: [query] }
-    az vm delete -n list: unknown
+    az vm delete -n list: deletes list
+    az vm redeploy -g prod -n worker-1: reboots worker-1

@@ -33,9 +33,9 @@ import {
   withSettings,
   withWaitGates,
 } from '../../../input/runbooks/commands/programs/node-pools.js';
-import { onMachines, POWER_ON, REBOOT, REQUEST_SHUTDOWN, SHUT_DOWN } from '../../../input/runbooks/commands/programs/power.js';
+import { onMachines } from '../../../input/runbooks/commands/programs/power.js';
 import { MODE_LABEL, SPOT_TAINT } from './settings.js';
-import type { ActionDocument } from '../../../model/step-document.js';
+import type { PowerVerb } from '../../../model/power.js';
 
 const DEFAULT_POOL_SIZE = 3;
 const UPGRADE_FLAGS = 'max-surge= max-unavailable= drain-timeout= node-soak-duration=';
@@ -72,7 +72,6 @@ function addPool(args: Arguments, parsed: FlagParser): Reading {
 const read = defineProgram({
   modelled: `${NAME} no-wait h|help`,
   irrelevant: `${COMMON_FLAGS} cluster-name= upgrade-override-until=`,
-  readOnly: 'aks show, aks list, aks get-upgrades, aks get-versions, aks nodepool show, aks nodepool list, aks nodepool get-upgrades',
   simulatesDespiteUnknownFlags: true,
   subcommands: {
     'aks upgrade': {
@@ -151,10 +150,6 @@ const scaleCluster = defineProgram({
   },
 });
 
-const onVirtualMachine = (blocking: ActionDocument, immediate = blocking): Subcommand => ({
-  read: ({ all, has }) => onMachines(has('name') ? all('name') : (all('ids')[0]?.split(' ') ?? []), has('no-wait') ? immediate : blocking),
-});
-
 /**
  * The host name ends in the ID, in six digits of base 36
  * (learn.microsoft.com/azure/virtual-machine-scale-sets/virtual-machine-scale-sets-instance-ids).
@@ -166,35 +161,33 @@ const instanceName = (scaleSet: string, id: string): string =>
  * Without instance IDs, these commands act on the whole scale set
  * (learn.microsoft.com/rest/api/compute/virtual-machine-scale-sets/restart).
  */
-const onScaleSet = (document: ActionDocument): Subcommand => ({
-  modelled: 'instance-ids=',
-  ...(document.async === true && { irrelevant: 'no-wait' }),
+const onScaleSet = (verb: PowerVerb): Subcommand => ({
+  modelled: 'instance-id|instance-ids=',
+  ...(verb !== 'deletes' && { irrelevant: 'no-wait' }),
   read: ({ value }) =>
     onMachines(
       (value('instance-ids')?.split(' ') ?? []).map((id) => instanceName(value('name') ?? '', id)),
-      document,
+      verb,
     ),
 });
 
 /** Azure/azure-cli, the help of the `vm` command module */
-const virtualMachines = defineProgram({
-  modelled: 'n|name= ids= no-wait',
+const scaleSets = defineProgram({
+  modelled: 'n|name= no-wait',
   irrelevant: 'g|resource-group= subscription= o|output= only-show-errors',
   subcommands: {
-    'vm restart': onVirtualMachine(REBOOT),
-    ...aliases('vm stop, vm deallocate', onVirtualMachine(SHUT_DOWN, REQUEST_SHUTDOWN)),
-    'vm start': onVirtualMachine(POWER_ON),
     // az waits for the operation, but the operating system is not known to be up by then.
-    'vmss restart': onScaleSet(REBOOT),
-    ...aliases('vmss stop, vmss deallocate', onScaleSet(REQUEST_SHUTDOWN)),
-    'vmss start': onScaleSet(POWER_ON),
-    'vmss delete-instances': onScaleSet({ action: 'remove', mode: 'abrupt' }),
+    'vmss restart': onScaleSet('reboots'),
+    ...aliases('vmss stop, vmss deallocate', onScaleSet('shuts down')),
+    'vmss start': onScaleSet('starts'),
+    'vmss reimage': onScaleSet('reimages'),
+    'vmss delete-instances': onScaleSet('deletes'),
   },
 });
 
 const az: Program = withWaitGates(
-  withListFlags(/^(?:-z|--(?:zones|labels|tags|machine-names|ids|instance-ids))$/, (args, command) =>
-    (args[0] === 'vm' || args[0] === 'vmss' ? virtualMachines : args[1] === 'scale' ? scaleCluster : read)(args, command),
+  withListFlags(/^(?:-z|--(?:zones|labels|tags|machine-names|instance-ids))$/, (args, command) =>
+    (args[0] === 'vmss' ? scaleSets : args[1] === 'scale' ? scaleCluster : read)(args, command),
   ),
 );
 

@@ -29,8 +29,6 @@ const inBothSpellings = (subcommands: string): string =>
 const doctl: Program = defineProgram({
   modelled: 'h|help',
   irrelevant: 't|access-token= u|api-url= c|config= context=',
-  readOnly: inBothSpellings('cluster get, cluster list, cluster get-upgrades, cluster node-pool list, options'),
-  inert: `auth, ${inBothSpellings('cluster kubeconfig')}`,
   subcommands: {
     ...aliases(inBothSpellings('cluster upgrade'), upgrade),
     // `--set-current-context` is on by default (digitalocean/doctl, `RunKubernetesKubeconfigSave`).

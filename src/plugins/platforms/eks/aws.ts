@@ -1,4 +1,4 @@
-/** https://docs.aws.amazon.com/cli/latest/reference/eks, ec2 and autoscaling. Every change returns while it is still in progress. */
+/** https://docs.aws.amazon.com/cli/latest/reference/eks. Every change returns while it is still in progress. */
 import type { NewPool, RolloutOptions } from '../../../model/rollout.js';
 import { allDefined, taintOf } from '../../../input/read/pools/label-fields.js';
 import { fieldOf } from '../../../input/read/pools/settings.js';
@@ -31,7 +31,6 @@ import {
   withSettings,
   withWaitGates,
 } from '../../../input/runbooks/commands/programs/node-pools.js';
-import { DELETE, onMachines, POWER_ON, powerCommand, REBOOT, REQUEST_SHUTDOWN } from '../../../input/runbooks/commands/programs/power.js';
 import { NODE_GROUPS } from './platform.js';
 
 export const DEFAULT_NODE_GROUP_SIZE = 2;
@@ -98,23 +97,6 @@ function updateGroup({ value, has }: Arguments, options: RolloutOptions): Readin
 
 const waitForGroup: Subcommand = { read: ({ value }) => awaitPool(value('nodegroup-name')) };
 
-const INSTANCES = { modelled: 'instance-ids= dry-run', irrelevant: 'force' };
-const instancesOf = ({ value }: Arguments): string[] => value('instance-ids')?.split(' ') ?? [];
-const terminate: Subcommand = {
-  ...INSTANCES,
-  read(args) {
-    const reading = onMachines(instancesOf(args), DELETE);
-    return reading.effect.kind === 'power' ? { ...reading, effect: { ...reading.effect, pooled: true } } : reading;
-  },
-};
-
-const terminateInGroup: Subcommand = {
-  modelled: 'instance-id= should-decrement-desired-capacity',
-  irrelevant: 'no-should-decrement-desired-capacity',
-  read: ({ all, has }) =>
-    onMachines(all('instance-id'), has('should-decrement-desired-capacity') ? DELETE : { ...DELETE, action: 'replace', async: true }),
-};
-
 export const updateAddon = (name: string | undefined, version: string | undefined, waits: boolean): Reading => ({
   ...described('updates a managed add-on'),
   immediate: !waits,
@@ -128,8 +110,6 @@ export const aws: Program = withWaitGates(
       modelled: 'nodegroup-name=',
       irrelevant:
         'cluster-name= name= region= profile= output= query= debug no-cli-pager no-paginate color= cli-read-timeout= cli-connect-timeout= client-request-token=',
-      readOnly:
-        'eks describe-cluster, eks describe-nodegroup, eks describe-update, eks list-clusters, eks list-nodegroups, eks list-updates',
       simulatesDespiteUnknownFlags: true,
       subcommands: {
         'eks update-cluster-version': {
@@ -160,11 +140,6 @@ export const aws: Program = withWaitGates(
           read: ({ value }) => updateAddon(value('addon-name'), value('addon-version'), false),
         },
         'eks delete-nodegroup': { read: ({ value }) => deletePool('eks', value('nodegroup-name'), { returnsImmediately: true }) },
-        'ec2 reboot-instances': powerCommand(REBOOT, INSTANCES, instancesOf),
-        'ec2 stop-instances': powerCommand(REQUEST_SHUTDOWN, INSTANCES, instancesOf),
-        'ec2 start-instances': powerCommand(POWER_ON, INSTANCES, instancesOf),
-        'ec2 terminate-instances': terminate,
-        'autoscaling terminate-instance-in-auto-scaling-group': terminateInGroup,
         'eks wait nodegroup-active': waitForGroup,
         'eks wait nodegroup-deleted': waitForGroup,
         // This waits neither for a rollout nor for a replacement (aws/aws-cli `awscli/examples/ec2/wait/instance-terminated.rst`).

@@ -26,6 +26,21 @@ aws:
         rm, rb: { calls: data, ignores: --force }
     s3api get-object: { slow: true, calls: query, writes: <operands>, ignores: --bucket= --key= --version-id= --range= }
     s3api put-object: { slow: true, calls: backup, uploads: <--bucket>/<--key>, ignores: any --bucket= --key= }
+    ec2:
+      ignores: --instance-ids= --instance-id=
+      options:
+        --dry-run: { cancels: does }
+      subcommands:
+        reboot-instances: { does: reboots <--instance-ids> <operands> }
+        stop-instances: { does: shuts down <--instance-ids> <operands>, ignores: --force }
+        start-instances: { does: starts <--instance-ids> <operands> }
+        terminate-instances: { does: terminates <--instance-ids> <operands>, ignores: --force }
+        create-replace-root-volume-task: { does: reimages <--instance-id>, ignores: --snapshot-id= --image-id= --delete-replaced-root-volume }
+    autoscaling terminate-instance-in-auto-scaling-group:
+      does: replaces <--instance-id>
+      ignores: --instance-id= --no-should-decrement-desired-capacity
+      options:
+        --should-decrement-desired-capacity: { does: deletes <--instance-id> }
     # These write a file, as do the get commands of some services that are not listed.
     s3api get-object-torrent, s3api get-object-annotation, medialive describe-input-device-thumbnail: { unknown: true }
     ? ec2 get-*, eks get-*, ecr get-*, ecr-public get-*, iam get-*, sts get-*, ssm get-*, secretsmanager get-*, kms get-*, acm get-*,
@@ -60,7 +75,9 @@ aws:
     aws s3api get-object --bucket backups --key a.txt out: { writes: [out], calls: [query] }
     aws s3api get-object-annotation --bucket backups --key a.txt out: unknown
     aws eks update-kubeconfig --name prod: { writes: [~/.kube/config], calls: [login] }
-    aws ec2 reboot-instances --instance-ids describe-me: unknown
+    aws ec2 reboot-instances --instance-ids describe-me i-2: reboots describe-me i-2
+    aws ec2 terminate-instances --instance-ids i-1 --dry-run: {}
+    aws ec2 create-replace-root-volume-task --instance-id i-1: reimages i-1
 
 eksctl:
   source: https://github.com/eksctl-io/eksctl/blob/99984adb6/pkg/ctl/cmdutils/cmdutils.go

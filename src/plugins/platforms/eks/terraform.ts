@@ -1,6 +1,6 @@
 /** hashicorp/terraform-provider-aws: `internal/service/eks/node_group.go` and `internal/service/ec2/ec2_instance.go`. */
 import { listAt, numericAt, textAt, textsAt, valueAt } from '../../../model/values.js';
-import { POWER_OFF, POWER_ON, SHUT_DOWN } from '../../../input/runbooks/commands/programs/power.js';
+import { powerChange } from '../../../model/power.js';
 import { resolveInstance } from '../../../input/runbooks/hosts.js';
 import { machineModel, switchPower } from '../../../input/runbooks/terraform/machines.js';
 import { managedModels } from '../../../input/runbooks/terraform/managed.js';
@@ -57,8 +57,13 @@ export const terraform: readonly ResourceModel[] = [
       if (!after) return { unread: ['state'] };
       const state = textAt(after, 'state');
       const node = resolveInstance(inventory, textAt(after, 'instance_id') ?? '');
-      const stop = valueAt(after, 'force') === true ? POWER_OFF : SHUT_DOWN;
-      return switchPower(change, 'state', node, state === 'stopped' ? stop : state === 'running' ? POWER_ON : undefined);
+      const stop = valueAt(after, 'force') === true ? powerChange('powers off').document : powerChange('shuts down and waits').document;
+      return switchPower(
+        change,
+        'state',
+        node,
+        state === 'stopped' ? stop : state === 'running' ? powerChange('starts').document : undefined,
+      );
     },
   },
   // These reach nodes only through the groups that use them.

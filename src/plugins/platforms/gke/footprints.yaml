@@ -2,14 +2,28 @@ gcloud:
   source: the man pages of Google Cloud CLI 528
   ignores: --project= --account= --configuration= --impersonate-service-account= --format= --verbosity= -q --quiet
   subcommands:
-    compute:
+    compute, alpha compute, beta compute:
+      ignores: --zone= --region=
       subcommands:
+        instances reset: { does: resets <operands>, ignores: --async }
+        instances stop:
+          does: shuts down <operands> and waits
+          options:
+            --async: { does: shuts down <operands> }
+        instances start: { does: starts <operands>, ignores: --async }
+        instances delete: { does: terminates <operands> }
+        instances simulate-maintenance-event: { disrupts: may migrate or stop a machine, on: <operands>, ignores: any }
+        instance-groups managed recreate-instances *: { does: reimages <--instances>, ignores: --instances= }
         ssh, scp: { unknown: true }
         '* list, * describe, * list-instances, * get-health': { calls: query, ignores: any }
         instance-groups managed, instance-groups unmanaged, networks subnets, networks peerings, routers nats:
           subcommands:
             list, describe, list-instances: { calls: query, ignores: any }
         disks snapshot, snapshots create: { slow: true, calls: backup, ignores: any }
+    container, alpha container, beta container:
+      ignores: --cluster= --region= -z= --zone= --location=
+      subcommands:
+        get-server-config, * list, * describe: { calls: query, ignores: any }
     projects list, projects describe, secrets list, secrets describe, version: { calls: query, ignores: any }
     secrets versions access:
       calls: query
@@ -41,6 +55,8 @@ gcloud:
             --delete-unmatched-destination-objects: { calls: data, deletes: <last>/** }
         rm: { calls: data }
   examples:
+    gcloud beta compute instances stop worker-1 --zone a: shuts down worker-1 and waits
+    gcloud compute instance-groups managed recreate-instances pool --instances=a,b: reimages a b
     gcloud compute instances list --filter name:worker: { calls: [query] }
     gcloud secrets versions access latest --secret db: { calls: [query] }
     gcloud storage cp a.txt gs://backups/: { uploads: ['gs://backups/a.txt'], calls: [backup] }

@@ -1,4 +1,4 @@
-/** https://cloud.google.com/sdk/gcloud/reference/container/clusters/upgrade, container/node-pools and compute/instances */
+/** https://cloud.google.com/sdk/gcloud/reference/container/clusters/upgrade and container/node-pools */
 import type { RolloutOptions } from '../../../model/rollout.js';
 import { parseList, parseTaints } from '../../../input/read/pools/label-fields.js';
 import type { Arguments } from '../../../input/runbooks/commands/flags.js';
@@ -16,7 +16,6 @@ import {
   withSettings,
   withWaitGates,
 } from '../../../input/runbooks/commands/programs/node-pools.js';
-import { onMachines, POWER_ON, powerCommand, REQUEST_SHUTDOWN, RESET, SHUT_DOWN } from '../../../input/runbooks/commands/programs/power.js';
 import { RESPECT_BUDGETS } from './settings.js';
 
 /** In each zone. */
@@ -54,8 +53,6 @@ function addPool(args: Arguments, parsed: FlagParser): Reading {
 const read = defineProgram({
   modelled: 'async',
   irrelevant: 'cluster= project= region= z|zone= location= q|quiet format= verbosity= account= configuration=',
-  readOnly: `container clusters describe, container clusters list, container node-pools describe, container node-pools list,
-    container get-server-config, container operations describe, container operations list`,
   simulatesDespiteUnknownFlags: true,
   subcommands: {
     'container clusters upgrade': {
@@ -81,9 +78,6 @@ const read = defineProgram({
       read: ({ has, value }) => resizePool('gke', value('node-pool'), parseCount(value('num-nodes') ?? ''), has('async')),
     },
     'container node-pools delete': { read: ({ operands, has }) => deletePool('gke', operands[0], { returnsImmediately: has('async') }) },
-    'compute instances reset': powerCommand(RESET, { irrelevant: 'async' }),
-    'compute instances stop': { read: ({ operands, has }) => onMachines(operands, has('async') ? REQUEST_SHUTDOWN : SHUT_DOWN) },
-    'compute instances start': powerCommand(POWER_ON, { irrelevant: 'async' }),
     'container operations wait': { read: () => awaitPool() },
   },
 });

@@ -1,6 +1,6 @@
 /** hashicorp/terraform-provider-google: `resource_container_node_pool.go` and `resource_compute_instance.go`. */
 import { numericAt, scalarAt, textsAt } from '../../../model/values.js';
-import { POWER_ON, SHUT_DOWN } from '../../../input/runbooks/commands/programs/power.js';
+import { powerChange } from '../../../model/power.js';
 import { machineModel } from '../../../input/runbooks/terraform/machines.js';
 import { managedModels } from '../../../input/runbooks/terraform/managed.js';
 import type { ResourceModel } from '../../../input/runbooks/terraform/resource.js';
@@ -57,8 +57,8 @@ export const terraform: readonly ResourceModel[] = [
     power: {
       attribute: 'desired_status',
       states: new Map([
-        ['RUNNING', POWER_ON],
-        ['TERMINATED', SHUT_DOWN],
+        ['RUNNING', powerChange('starts').document],
+        ['TERMINATED', powerChange('shuts down and waits').document],
       ]),
     },
     restarts:

@@ -1,9 +1,9 @@
 /** crictl, docker and compatible programs. */
 import { parseArguments } from '../flags.js';
 import { defineProgram, type Program, type Subcommand, tagged, UNKNOWN, touching, INERT, READ_ONLY } from '../program.js';
-import { onMachines, POWER_OFF, POWER_ON, REBOOT, SHUT_DOWN } from './power.js';
+import type { PowerVerb } from '../../../../model/power.js';
+import { onMachines } from './power.js';
 import { changing } from '../../../../model/footprint.js';
-import type { ActionDocument } from '../../../../model/step-document.js';
 
 const stop: Subcommand = {
   irrelevant: 'f|force',
@@ -28,10 +28,10 @@ export const crictl: Program = defineProgram({
 export const isNodeContainer = (name: string): boolean =>
   /^[\w.-]+-(?:control-plane|worker)\d*$|^k3d-.+-(?:server|agent)-\d+$|^minikube(?:-m\d+)?$/.test(name);
 
-const onContainers = (document: ActionDocument, otherwise = signal): Subcommand => ({
+const onContainers = (verb: PowerVerb, otherwise = signal): Subcommand => ({
   irrelevant: 't|time|timeout=',
   read: (args) =>
-    args.operands.length > 0 && args.operands.every(isNodeContainer) ? onMachines(args.operands, document) : otherwise.read(args),
+    args.operands.length > 0 && args.operands.every(isNodeContainer) ? onMachines(args.operands, verb) : otherwise.read(args),
 });
 
 export const docker: Program = defineProgram({
@@ -39,10 +39,10 @@ export const docker: Program = defineProgram({
   readOnly: 'ps, images, info, logs, inspect, version, image ls, image inspect, network ls, network inspect, system df',
   inert: 'pull, build, tag, save, login, image prune',
   subcommands: {
-    stop: onContainers(SHUT_DOWN),
-    restart: onContainers(REBOOT),
-    kill: onContainers(POWER_OFF),
-    start: onContainers(POWER_ON, { read: () => UNKNOWN }),
+    stop: onContainers('shuts down and waits'),
+    restart: onContainers('reboots'),
+    kill: onContainers('powers off'),
+    start: onContainers('starts', { read: () => UNKNOWN }),
     rm: signal,
   },
 });

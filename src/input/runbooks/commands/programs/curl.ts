@@ -1,12 +1,15 @@
 /** curl(1) of 7.88 and wget(1) of 1.21 */
 import type { Footprint } from '../../../../model/footprint.js';
 import { registered } from '../../../../model/registry.js';
+import { isRecord, jsonOrUndefined } from '../../../../model/values.js';
 import { baseName } from '../../../../source/paths.js';
+import { lookUpFootprint } from '../../footprints/table.js';
 import { type Arguments, parseArguments } from '../flags.js';
 import { requestOf } from '../http-requests.js';
 import { distributionDownload } from '../installers.js';
 import { type Program, type Reading, onlyTouching, touching } from '../program.js';
 import { isFile } from './files.js';
+import { readingOfStatement } from './power.js';
 
 const CURL_FLAGS = `X|request= d|data-raw|data-binary|data-ascii|data-urlencode|json|F|form|data= T|upload-file= G|get I|head url= o|output=
   O|remote-name output-dir= D|dump-header|c|cookie-jar|trace|trace-ascii|stderr= s|silent S|show-error f|fail fail-with-body fail-early
@@ -42,6 +45,18 @@ function curlMethod({ has, value }: Arguments): string {
   return value('request') ?? (has('data') && !has('get') ? 'POST' : 'GET');
 }
 
+/** The action `ComputerSystem.Reset` of Redfish, which is what `redfishtool Systems reset` sends. */
+function redfishReset(args: Arguments, body: string, files: readonly string[]): Reading | undefined {
+  const [url = '', ...others] = [...args.operands, ...args.all('url')];
+  const isReset = /\/redfish\/v1\/Systems\/[^/]+\/Actions\/ComputerSystem\.Reset\/?$/.test(url) && curlMethod(args) === 'POST';
+  const isRedirected = args.has('resolve', 'connect-to', 'unix-socket');
+  if (!isReset || isRedirected || others.length > 0 || files.some(isFile)) return undefined;
+  const request = jsonOrUndefined(body);
+  const type = isRecord(request) ? String(request['ResetType']) : '';
+  const statement = lookUpFootprint('redfishtool', ['-r', url, 'Systems', 'reset', type])?.statement;
+  return statement && readingOfStatement({ ...statement, unknownFlags: args.unknown });
+}
+
 export const curl: Program = (words, { input }) => {
   const args = parseArguments(words, CURL_FLAGS);
   const { has, all, value, operands } = args;
@@ -49,7 +64,7 @@ export const curl: Program = (words, { input }) => {
   const files = [...names.map((name) => savedAs(value('output-dir'), name)), ...all('stderr')];
   const body = value('data') === '@-' ? (input ?? '') : all('data').join('&');
   const waits = words.some((word) => registered('addons').some(({ waitingUrl }) => waitingUrl?.test(word)));
-  const reading = transfer(args, curlMethod(args), body, files);
+  const reading = redfishReset(args, body, files) ?? transfer(args, curlMethod(args), body, files);
   const installer = distributionDownload(words);
   return installer ? { footprint: reading.footprint!, ...installer } : { ...reading, waits };
 };

@@ -151,7 +151,7 @@ export const changeAccess: Program = (words, command) => {
 export function output(paths: readonly string[], text: string | undefined, isAppended: boolean): Reading {
   const footprint = writingText(paths.filter(isFile), text, isAppended);
   if (!paths.some(isSystemPath)) return { effect: { kind: 'log' }, footprint, immediate: true };
-  return { ...touching(footprint), ...(paths.includes('/proc/sysrq-trigger') && { looksDisruptive: true }) };
+  return touching(footprint);
 }
 
 export const tee: Program = (words, command) => {

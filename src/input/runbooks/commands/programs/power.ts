@@ -1,27 +1,44 @@
-/** What hypervisors, BMCs and clouds do to a machine, as steps without nodes. Where a mode is absent, both are explored. */
-import type { Arguments } from '../flags.js';
-import { type DeclaredFlags, type Reading, type Subcommand, UNKNOWN } from '../program.js';
-import type { ActionDocument } from '../../../../model/step-document.js';
+/** The readings of calls that act on whole machines. */
+import { type Footprint, UNKNOWN_FOOTPRINT } from '../../../../model/footprint.js';
+import { parsePower, powerChange, type PowerVerb } from '../../../../model/power.js';
+import { omit } from '../../../../model/values.js';
+import type { Statement } from '../../footprints/statement.js';
+import { described, hostStep, type Reading, READ_ONLY, UNKNOWN } from '../program.js';
 
-/** These return before the machine is back, and most before it has stopped. */
-export const REBOOT: ActionDocument = { action: 'reboot', async: true };
-export const RESET: ActionDocument = { action: 'reboot', mode: 'abrupt', async: true };
-export const REQUEST_SHUTDOWN: ActionDocument = { action: 'shutdown', async: true };
-export const POWER_ON: ActionDocument = { action: 'start', async: true };
-/** These return once the machine is off. */
-export const SHUT_DOWN: ActionDocument = { action: 'shutdown', async: false };
-export const POWER_OFF: ActionDocument = { action: 'shutdown', mode: 'abrupt', async: false };
-/** Nothing drains the node, or removes its etcd member. */
-export const DELETE: ActionDocument = { action: 'remove', mode: 'abrupt' };
+const BEYOND_HOST: Footprint = { ...UNKNOWN_FOOTPRINT, calls: ['unknown'] };
 
-export const onMachines = (machines: readonly string[], document: ActionDocument): Reading =>
-  machines.length === 0
-    ? UNKNOWN
-    : { effect: { kind: 'power', machines, document }, description: 'controls a machine that is not known to be a node' };
+export function onMachines(machines: readonly string[], verb: PowerVerb): Reading {
+  if (machines.length === 0) return { ...UNKNOWN, ...(verb !== 'starts' && { looksDisruptive: true }) };
+  const change = powerChange(verb);
+  const description = change.erases
+    ? 'reimages a machine that may not join the cluster again'
+    : 'controls a machine that is not known to be a node';
+  return { effect: { kind: 'power', machines, ...change }, description, footprint: BEYOND_HOST, takesStatement: true };
+}
 
-/** A subcommand that acts on the machines that its operands name, unless `machinesOf` finds them elsewhere. */
-export const powerCommand = (
-  document: ActionDocument,
-  flags: DeclaredFlags = {},
-  machinesOf = ({ operands }: Arguments): readonly string[] => operands,
-): Subcommand => ({ ...flags, needsTarget: true, read: (args) => onMachines(machinesOf(args), document) });
+const onOwnHost = (verb: PowerVerb, isController: boolean): Reading => ({
+  ...hostStep(omit(powerChange(verb).document, ['async'])),
+  ...(isController && { mayRunOnController: true }),
+});
+
+/** Work that is not simulated acts on one host, or else on hosts that are not known. */
+function disruption(description: string, { machines, isOnOwnHost }: Statement): Reading {
+  const reading: Reading = { ...described(description, true), takesStatement: true };
+  if (isOnOwnHost) return { ...reading, footprint: UNKNOWN_FOOTPRINT };
+  const [machine = '*', ...others] = machines;
+  const isOneHost = others.length === 0 && !/^@|[*?[]/.test(machine);
+  return isOneHost
+    ? { ...reading, footprint: UNKNOWN_FOOTPRINT, host: machine.replace(/^.*@/, '') }
+    : { ...reading, footprint: BEYOND_HOST };
+}
+
+/** What the table of programs says about a call. */
+export function readingOfStatement(statement: Statement): Reading {
+  const { does = '', disrupts, machines, isOnOwnHost, isController, isOnlyName, unknownFlags } = statement;
+  if (unknownFlags.includes('--help')) return { ...READ_ONLY, footprint: {} };
+  const { verb } = parsePower(does) ?? {};
+  if (verb === undefined) return disrupts === undefined ? { effect: { kind: 'inert' } } : disruption(disrupts, statement);
+  const reading = isOnOwnHost ? onOwnHost(verb, isController) : onMachines(machines, verb);
+  const isSimulated = reading.effect.kind !== 'unknown';
+  return { ...reading, ...(isSimulated && unknownFlags.length > 0 && { unknownFlags }), ...(isOnlyName && { isOnlyName }) };
+}

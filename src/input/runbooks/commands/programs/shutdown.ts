@@ -1,4 +1,4 @@
-/** shutdown, reboot, poweroff, halt and init (systemd `man/shutdown.xml`). */
+/** shutdown, reboot, poweroff and halt (systemd `man/shutdown.xml`). */
 import { defineProgram, hostStep, type Program, READ_ONLY, type Subcommand, UNKNOWN } from '../program.js';
 
 const withoutSubcommands = (command: Subcommand): Program => defineProgram({ subcommands: { '': command } });
@@ -25,7 +25,3 @@ export const power = (usualAction: 'reboot' | 'shutdown'): Program =>
       return hostStep({ action: has('reboot') ? 'reboot' : action, ...(has('force') && { mode: 'abrupt' }) });
     },
   });
-
-export const init: Program = defineProgram({
-  subcommands: { 0: { read: () => hostStep({ action: 'shutdown' }) }, 6: { read: () => hostStep({ action: 'reboot' }) } },
-});

@@ -10,6 +10,9 @@ const FLAGS = `c|create r|append u|update t|list d|diff|compare x|get|extract f|
   o|no-same-owner same-owner overwrite numeric-owner one-file-system xattrs acls selinux totals ignore-failed-read wildcards exclude-vcs
   exclude= X|exclude-from= T|files-from= null warning= strip-components= owner= group= mode= mtime= sort=`;
 
+/** The options that name a command, and their abbreviations. */
+const RUNS_COMMAND = /^-[IF]$|^--(?:to-c|checkpoint-|use|inf|new-|r[sm])/;
+
 /** In the traditional form, the first word has all letters, and their values follow in order. */
 function withDashes(words: readonly string[]): readonly string[] {
   const [letters = '', ...rest] = words;
@@ -33,5 +36,9 @@ function footprintOf({ has, all, operands }: Arguments): Footprint {
 export const tar: Program = (words, command) => {
   const args = parseArguments(withDashes(words), FLAGS);
   const sources = pathsOf([...args.operands, ...args.all('directory')], command);
-  return tagged(touching(footprintOf(args), args), { 'backs-up-etcd': args.has('create') && sources.some((path) => DATASTORE.test(path)) });
+  const runsCommand = args.unknown.some((flag) => RUNS_COMMAND.test(flag));
+  return tagged(
+    { ...touching(footprintOf(args), args), ...(!runsCommand && { onlyFiles: true }) },
+    { 'backs-up-etcd': args.has('create') && sources.some((path) => DATASTORE.test(path)) },
+  );
 };

@@ -10,16 +10,17 @@ import { isExternalServer } from '../../../../kubernetes/dependencies/servers.js
 import type { ActionDocument } from '../../../../model/step-document.js';
 import { namedNodes } from '../../groups.js';
 
-type Power = Extract<Effect, { kind: 'power' }>;
+type Power = Omit<Extract<Effect, { kind: 'power' }>, 'kind'>;
 
 const isInPool = (inventory: Inventory, name: string): boolean =>
   replacingPoolLabels().some((label) => findNode(inventory, name)?.labels?.[label] !== undefined);
 
 /** The step of a power command; undefined unless every machine has the name, the address or the instance ID of a node, or is a known server. */
-export function powerStep({ machines, document, pooled }: Power, inventory: Inventory): ActionDocument | undefined {
+export function powerStep({ machines, document, pooled, erases }: Power, inventory: Inventory): ActionDocument | undefined {
   const nodes = machines.flatMap((machine) => resolveMachine(inventory, machine) ?? (isExternalServer(inventory, machine) ? machine : []));
   if (nodes.length < machines.length) return undefined;
   const isReplaced = pooled && nodes.every((name) => isInPool(inventory, name));
+  if (erases && !isReplaced) return undefined;
   return isReplaced ? { ...document, action: 'replace', async: true, nodes } : { ...document, nodes };
 }
 

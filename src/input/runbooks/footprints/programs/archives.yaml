@@ -2,6 +2,7 @@
 
 gzip, pigz:
   source: gzip(1) of 1.12, and pigz(1) of 2.6
+  onlyFiles: true
   slow: true
   reads: <operands>
   writes: <operands>.gz
@@ -20,6 +21,7 @@ gzip, pigz:
 
 bzip2:
   source: bzip2(1) of 1.0
+  onlyFiles: true
   slow: true
   reads: <operands>
   writes: <operands>.bz2
@@ -37,6 +39,7 @@ bzip2:
 
 xz:
   source: xz(1) of xz-utils 5.4
+  onlyFiles: true
   slow: true
   reads: <operands>
   writes: <operands>.xz
@@ -53,8 +56,9 @@ xz:
     xz -c a.txt: { reads: [a.txt] }
     xz -d c.txt.xz: { reads: [c.txt.xz], writes: [c.txt.xz/../**], deletes: [c.txt.xz] }
 
-gunzip, bunzip2, unxz:
+gunzip, bunzip2, unxz, uncompress:
   source: gunzip(1) of gzip 1.12, bunzip2(1) of bzip2 1.0, and unxz(1) of xz-utils 5.4
+  onlyFiles: true
   slow: true
   writes: <operands>/../**
   deletes: <operands>
@@ -69,12 +73,14 @@ gunzip, bunzip2, unxz:
 
 zcat, bzcat, xzcat, zstdcat:
   source: the man pages of gzip 1.12, bzip2 1.0, xz-utils 5.4 and zstd 1.5
+  onlyFiles: true
   ignores: -f --force -q --quiet -v
   examples:
     zcat c.txt.gz: {}
 
 zstd:
   source: zstd(1) of zstd 1.5
+  onlyFiles: true
   slow: true
   reads: <operands>
   writes: <operands>.zst
@@ -92,17 +98,20 @@ zstd:
 # It adds .zip to a name without an extension.
 zip:
   source: zip(1) of 3.0
+  onlyFiles: true
   slow: true
   singleDash: true
   writes: [<first>, <first>.zip]
   ignores: -r -q -rq -qr -r9 -9r -j -y -u -v -e -er -X -0 -1 -6 -9 -P= -x= --recurse-paths --quiet
   options:
+    -TT, --unzip-command=: { unknown: true }
     -m, --move: { deletes: <all but first> }
   examples:
     zip -r out.zip dir: { writes: [out.zip, out.zip.zip] }
 
 unzip:
   source: unzip(1) of 6.0
+  onlyFiles: true
   slow: true
   writes: <-d or .>/**
   ignores: -o -n -q -j -u -d= -P=

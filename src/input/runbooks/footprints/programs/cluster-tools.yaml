@@ -91,6 +91,23 @@ kind, k3d, minikube:
     kind version: {}
     kind delete cluster: unknown
 
+velero:
+  source: Red Hat's documentation of OADP, on debugging with the Velero CLI
+  ignores: -n= --namespace=
+  subcommands:
+    version, get, backup get, backup describe, backup logs, schedule get, restore get: { calls: query, ignores: any }
+    backup create: { slow: true, does: changes nothing in the cluster, ignores: any }
+  examples:
+    velero backup describe nightly --details: { calls: [query] }
+
+calicoctl:
+  source: calicoctl/calicoctl/commands/node/status.go of projectcalico/calico
+  ignores: -c= --config= --context=
+  subcommands:
+    get, version, node status: { calls: query, ignores: any }
+  examples:
+    calicoctl node status: { calls: [query] }
+
 cilium-dbg, cilium-health:
   source: https://github.com/cilium/cilium/tree/013e710/Documentation/cmdref
   subcommands:
@@ -174,13 +191,6 @@ pvecm:
     status, nodes: {}
   examples:
     pvecm status: {}
-
-pvesh:
-  source: pvesh(1) in https://github.com/proxmox/pve-docs/tree/e5010dc
-  subcommands:
-    get, ls: { calls: query, ignores: any }
-  examples:
-    pvesh get /cluster/resources --type vm: { calls: [query] }
 
 pveversion:
   source: https://github.com/proxmox/pve-manager/blob/66fbb48/bin/pveversion

@@ -9,12 +9,14 @@ ls, stat, du, df, which, whereis, namei, lsattr, getfacl:
 
 file:
   source: file(1) of 5.44
+  onlyFiles: true
   ignores: -b --brief -i --mime --mime-type -L --dereference -s -z -k
   examples:
     file -b a.txt: {}
 
 tree:
   source: tree(1) of 2.1
+  onlyFiles: true
   ignores: -a -d -f -h -p -u -g -s -C -D --du -L= -I= -P=
   options:
     -o=: { writes: <value> }
@@ -32,6 +34,7 @@ mkdir, mktemp, sync:
 
 rmdir, unlink:
   source: rmdir(1) and unlink(1) of coreutils 9.1
+  onlyFiles: true
   deletes: <operands>
   ignores: -v --verbose --ignore-fail-on-non-empty
   examples:
@@ -41,6 +44,7 @@ rmdir, unlink:
 # These destroy the content of a file, whatever its name, so they count as deletions too.
 shred:
   source: shred(1) of coreutils 9.1
+  onlyFiles: true
   slow: true
   writes: <operands>
   deletes: <operands>
@@ -50,6 +54,7 @@ shred:
 
 truncate:
   source: truncate(1) of coreutils 9.1
+  onlyFiles: true
   writes: <operands>
   deletes: <operands>
   ignores: -c --no-create -s= --size= -r= --reference=
@@ -58,6 +63,7 @@ truncate:
 
 fallocate:
   source: fallocate(1) of util-linux 2.38
+  onlyFiles: true
   writes: <operands>
   ignores: -l= --length= -o= --offset= -n -v -x -z
   examples:
@@ -65,6 +71,7 @@ fallocate:
 
 sponge:
   source: sponge(1) of moreutils 0.67
+  onlyFiles: true
   writes: <operands>
   ignores: -a
   examples:
@@ -72,6 +79,7 @@ sponge:
 
 chgrp:
   source: chgrp(1) of coreutils 9.1
+  onlyFiles: true
   writes: <all but first>
   ignores: -R --recursive -c -f -h -v
   examples:
@@ -80,6 +88,7 @@ chgrp:
 # A mode such as +i cannot be distinguished from a file.
 chattr:
   source: chattr(1) of e2fsprogs 1.47
+  onlyFiles: true
   writes: <operands>
   ignores: -R -V -f -i -a
   examples:
@@ -96,12 +105,14 @@ ed, ex, emacs:
 # With -p0, a patch that is applied in / can name any file.
 patch:
   source: patch(1) of 2.7
+  onlyFiles: true
   writes: [<first or ./**>, <first>.orig, <first>.rej]
   ignores: -p= --strip= -b --backup -f --force -t --batch -l -N --forward -R --reverse -s --silent -u --verbose -F= --fuzz=
   options:
     -i, --input=: {}
     -d, --directory=: { writes: <value>/** }
     --dry-run: { cancels: writes }
+    -e, --ed: { unknown: true }
   examples:
     patch -p1 -i a.diff: { writes: [./**] }
     patch -i a.diff a.txt: { writes: [a.txt, a.txt.orig, a.txt.rej] }
@@ -109,8 +120,30 @@ patch:
 
 split:
   source: split(1) of coreutils 9.1
+  onlyFiles: true
   reads: <first>
   writes: <second or x>*
   ignores: -b= --bytes= -l= --lines= -n= --number= -a= -d --verbose
+  options:
+    --filter=: { unknown: true }
   examples:
     split -l 1 a.txt part-: { reads: [a.txt], writes: [part-*] }
+
+csplit:
+  source: csplit(1) of coreutils 9.1
+  onlyFiles: true
+  reads: <first>
+  writes: <--prefix or xx>*
+  ignores: -k --keep-files -s --quiet -z --elide-empty-files -n= --digits=
+  options:
+    -f, --prefix=: {}
+  examples:
+    csplit -f part- a.txt 1: { reads: [a.txt], writes: [part-*] }
+
+mkfifo, link:
+  source: mkfifo(1) and link(1) of coreutils 9.1
+  onlyFiles: true
+  writes: <operands>
+  ignores: -m= --mode=
+  examples:
+    mkfifo out: { writes: [out] }

@@ -95,37 +95,6 @@ fwupdmgr:
     fwupdmgr refresh --force: { calls: [query], changes: [caches] }
     fwupdmgr update --assume-yes --no-reboot-check: { calls: [query], changes: [firmware] }
 
-ipmitool:
-  source: ipmitool(1) of 1.8
-  ignores: -H= -I= -U= -P= -f= -E -C= -L= -p= -N= -R= -c -v
-  subcommands:
-    sensor thresh, lan set, user set, mc reset, bmc reset: { changes: hardware }
-    sensor list, sensor get, sensor reading, sel info, user list, bmc info, dcmi power reading, chassis bootparam get: { calls: query }
-    fru, sel, sensor:
-      subcommands:
-        '': { calls: query }
-        save: { calls: query, writes: <first> }
-    sdr dump: { calls: query, writes: <first> }
-    chassis identify: { calls: notice }
-    chassis bootdev, chassis bootparam set: { changes: boot settings }
-  examples:
-    ipmitool sensor list: { calls: [query] }
-    ipmitool sensor threshold FAN1 lower 0 0 0: unknown
-    ipmitool sel save out: { writes: [out], calls: [query] }
-    ipmitool chassis bootdev pxe: { changes: [boot settings] }
-
-# Updates and jobs can reboot the host, so they are not listed.
-racadm:
-  source: a published copy of the output of racadm help
-  ignores: -r= -u= -p= --nocertwarn
-  subcommands:
-    get, getsysinfo, getversion, getsel, getsensorinfo, jobqueue view, serveraction powerstatus: { calls: query, ignores: -i= }
-    set, racreset: { changes: hardware }
-  examples:
-    racadm getversion: { calls: [query] }
-    racadm set BIOS.ProcSettings.LogicalProc Disabled: { changes: [hardware] }
-    racadm serveraction powercycle: unknown
-
 storcli, storcli64:
   source: https://github.com/MSU-Libraries/storcli-doc (notes of its users)
   subcommands:

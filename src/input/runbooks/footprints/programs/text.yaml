@@ -9,6 +9,21 @@ cat, cut, head, tail, tac, nl, rev, fold, fmt, paste, join, comm, column, expand
     head -1 a.txt: {}
     tail -n 2 a.txt: {}
 
+pr, tsort, unexpand, basenc, pathchk:
+  source: the man pages of coreutils 9.1
+  ignores: any
+  examples:
+    unexpand -a a.txt: {}
+
+iconv:
+  source: iconv(1) of glibc 2.36
+  onlyFiles: true
+  ignores: -f= --from-code= -t= --to-code= -c -s
+  options:
+    -o, --output=: { writes: <value> }
+  examples:
+    iconv -f latin1 -t utf8 -o out a.txt: { writes: [out] }
+
 grep, egrep, fgrep, zgrep, cmp, diff, jq:
   source: the man pages of grep 3.8, gzip 1.12, diffutils 3.8 and jq 1.6
   ignores: any
@@ -24,14 +39,15 @@ basename, dirname, realpath, readlink, seq, expr, bc, numfmt, yes, printenv, env
     dirname dir/a.txt: {}
     seq 3: {}
 
-cksum, md5sum, sha1sum, sha256sum, sha512sum, shasum, b2sum:
+cksum, sum, md5sum, sha1sum, sha224sum, sha256sum, sha384sum, sha512sum, shasum, b2sum:
   source: the man pages of coreutils 9.1 and perl 5.36
   ignores: any
   examples:
     sha256sum a.txt: {}
 
-base64:
-  source: base64(1) of coreutils 9.1
+base64, base32:
+  source: base64(1) and base32(1) of coreutils 9.1
+  onlyFiles: true
   ignores: -d --decode -i --ignore-garbage -w= --wrap=
   examples:
     base64 -w0 a.txt: {}
@@ -57,6 +73,7 @@ shuf:
 
 uniq:
   source: uniq(1) of coreutils 9.1
+  onlyFiles: true
   writes: <second>
   ignores: -c --count -d --repeated -D -u --unique -i --ignore-case -z -f= --skip-fields= -s= --skip-chars= -w= --check-chars=
   examples:
@@ -65,6 +82,7 @@ uniq:
 
 xxd:
   source: xxd(1) of vim 9.0
+  onlyFiles: true
   singleDash: true
   writes: <second>
   ignores: -p -ps -r -u -c= -l= -s= -g=
