@@ -64,7 +64,7 @@ export interface CommandContext {
   /** An operator types the command instead of a script running it. */
   readonly isTyped?: boolean;
   /** A comment or a row says what this power command stops. */
-  readonly isDescribed?: boolean | undefined;
+  readonly isDescribed?: boolean;
 }
 
 /**

@@ -1,5 +1,4 @@
 /** Adds the steps of a program call to the plan. */
-import { describesPower } from '../stated-effects.js';
 import { machinesOf } from '../../../model/machines.js';
 import { onlyReads } from '../../../model/footprint.js';
 import { lazyRegex } from '../../../model/regex.js';
@@ -20,7 +19,7 @@ import { commandText } from './edits.js';
 import { idiomStep } from './idioms.js';
 import { noteCluster, noteConnection } from './kubeconfig-contexts.js';
 import { deletesOwnPods } from './own-pods.js';
-import { isSevere, mayDestroy, missingInput, takesNodeDown } from './missing-inputs.js';
+import { isDescribedPower, isSevere, mayDestroy, missingInput, takesNodeDown } from './missing-inputs.js';
 import { displayPath } from './script.js';
 import { observe } from './observations.js';
 import { print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
@@ -154,7 +153,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
           text: commandText(state, command),
           inventory: session.context.inventory,
           isTyped: state.isTyped,
-          isDescribed: state.statedEffect && describesPower(state.statedEffect, formatCommand(command), session.context.inventory),
+          isDescribed: isDescribedPower(state, command),
         });
   if (documents.some((document) => document.action === 'cordon' || isDisruptive({ document }))) noteCluster(state, command);
   const stopped = idiomStep(state, command);

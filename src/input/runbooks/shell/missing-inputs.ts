@@ -1,4 +1,5 @@
 /** Finds out why a command cannot be simulated as it stands. */
+import { describesPower } from '../stated-effects.js';
 import { actionsWith } from '../../../model/actions.js';
 import { lazyRegex } from '../../../model/regex.js';
 import { nodeApiClients, nodeUpgradeCommands } from '../../../kubernetes/platforms/names.js';
@@ -56,6 +57,9 @@ function isEtcdWork({ session }: State, command: SimpleCommand): boolean {
 
 const namesNodePattern = lazyRegex`\b(?:drain|(?:un)?cordon|delete nodes?|${nodeApiClients}|instances?|vm|qm|virsh)\b`;
 
+export const isDescribedPower = ({ statedEffect, session }: State, command: SimpleCommand): boolean =>
+  statedEffect !== undefined && describesPower(statedEffect, formatCommand(command), session.context.inventory);
+
 /** Why the steps of a command cannot be simulated, and what to do about it. */
 export function missingInput(
   state: State,
@@ -87,6 +91,7 @@ export function missingInput(
   if (executesDisruptiveInput(command) && documents.some(isUnrecognized))
     return ['the input of this command looks disruptive', variableAdvice(state, '')];
   if (state.hosts || state.session.interactive || !documents.some(({ action }) => action === 'run')) return undefined;
+  if (isDescribedPower(state, command)) return undefined;
   const needsHost =
     nodeUpgradeCommands().some((upgrade) => inputs.startsWith(upgrade)) ||
     !isSameStep(
