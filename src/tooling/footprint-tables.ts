@@ -37,7 +37,7 @@ const OPTION = closed({
   ...EFFECTS,
   values: mapOf(closed({ does: DOES }), '^[^A-Z]+$'),
   sql: TRUE,
-  cancels: oneOrMore({ enum: Object.keys(EFFECTS) }),
+  cancels: oneOrMore({ enum: [...Object.keys(EFFECTS), 'slow'] }),
 });
 const ROW = {
   ...EFFECTS,

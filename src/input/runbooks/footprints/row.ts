@@ -30,7 +30,7 @@ export interface OptionRow extends Effects {
   /** Its value is SQL, which either queries or changes data. */
   readonly sql?: true;
   /** The effects of its row that the option turns off. */
-  readonly cancels?: OneOrMore<keyof Effects>;
+  readonly cancels?: OneOrMore<keyof Effects | 'slow'>;
 }
 
 export interface Row extends Effects {
@@ -186,14 +186,19 @@ function applyRows(rows: readonly Row[], { words, name }: Rest): RowMatch {
   ]);
   const mayDoMore = given.some(({ effects }) => effects.unknown) || args.unknown.some(abbreviatesOption);
   const onlyFiles = rows[0]!.onlyFiles === true && !mayDoMore;
-  return { footprint, isSlow: rows.some(({ slow }) => slow), onlyFiles, statement: statementOf(ofRow, stated, call) };
+  return {
+    footprint,
+    isSlow: !('slow' in cancelled) && rows.some(({ slow }) => slow),
+    onlyFiles,
+    statement: statementOf(ofRow, stated, call),
+  };
 }
 
 const NAME = '<name>';
 
 /** The text that stands for `<name>` in a word that matches its pattern. It has no slash. */
 function nameIn(word: string, pattern: string): string | undefined {
-  const [before = '', after] = pattern.split(NAME).map((part) => part.split('*').map(RegExp.escape).join('.*'));
+  const [before = '', after] = pattern.split(NAME).map((part) => RegExp.escape(part).replaceAll('\\*', '.*'));
   return after === undefined ? undefined : new RegExp(`^${before}([^/]+)${after}$`).exec(word)?.[1];
 }
 

@@ -29,6 +29,7 @@ for (const command of [
   'ilorest reboot --later --url w-2-ilo',
   'openstack server rebuild --image new w-2',
   'xe vm-reboot vm=w-2 --multiple',
+  'xe vm-reboot vm=w-2 --help',
   'aws ec2 reboot-instances --instance-ids w-2 --dry-run --no-dry-run',
   'rpm-ostree upgrade --soft',
   'qm set 104 --onboot 1 --memory 512',

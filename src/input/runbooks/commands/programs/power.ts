@@ -35,7 +35,8 @@ function disruption(description: string, { machines, isOnOwnHost }: Statement): 
 /** What the table of programs says about a call. */
 export function readingOfStatement(statement: Statement): Reading {
   const { does = '', disrupts, machines, isOnOwnHost, isController, isOnlyName, unknownFlags } = statement;
-  if (unknownFlags.includes('--help')) return { ...READ_ONLY, footprint: {} };
+  // Not every program reads this option once it has a target.
+  if (unknownFlags.includes('--help') && machines.length === 0 && !isController) return { ...READ_ONLY, footprint: {} };
   const { verb } = parsePower(does) ?? {};
   if (verb === undefined) return disrupts === undefined ? { effect: { kind: 'inert' } } : disruption(disrupts, statement);
   const reading = isOnOwnHost ? onOwnHost(verb, isController) : onMachines(machines, verb);

@@ -102,7 +102,7 @@ velero:
 
 calicoctl:
   source: calicoctl/calicoctl/commands/node/status.go of projectcalico/calico
-  ignores: -c= --config= --context=
+  ignores: -c= --config= --context= --allow-version-mismatch
   subcommands:
     get, version, node status: { calls: query, ignores: any }
   examples:

@@ -36,7 +36,7 @@ pvesh:
 
 virsh:
   source: virsh(1) of libvirt 9.0
-  ignores: -c= --connect= -q --quiet
+  ignores: -c= --connect= -q --quiet -r --readonly
   subcommands:
     reboot: { does: reboots <operands>, ignores: --mode= }
     reset: { does: resets <operands> }

@@ -20,7 +20,7 @@ rpm-ostree:
       options:
         -r, --reboot: { does: reboots the node }
         -A, --apply-live: { disrupts: switches the running system to a new configuration and may restart services }
-        -h, --check, --preview, --dry-run: { cancels: [does, disrupts] }
+        -h, --check, --preview, --dry-run: { cancels: [does, disrupts, slow] }
   examples:
     rpm-ostree install -r htop: reboots the node
     rpm-ostree upgrade --check -r: {}
@@ -28,6 +28,7 @@ rpm-ostree:
 nixos-rebuild:
   source: nixos-rebuild(8), and nixos/doc/manual/installation/changing-config.chapter.md of NixOS/nixpkgs
   ignores: --flake= --target-host= --build-host= -p= --profile-name= --specialisation= --upgrade --use-remote-sudo --sudo --use-substitutes
+    --fast --rollback
   subcommands:
     switch, test:
       disrupts: switches the running system to a new configuration and may restart services

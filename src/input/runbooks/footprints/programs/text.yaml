@@ -111,6 +111,7 @@ rg:
 
 yq:
   source: yq --help of 4.53, and of the Python program 3.1
+  onlyFiles: true
   ignores: -r --unwrapScalar --raw-output -e --exit-status -n --null-input -N --no-doc -P --prettyPrint -C --colors -M --no-colors
     -j --tojson -c -y -Y -0 --nul-output -v -V -o= --output-format= -p= --input-format= -I= --indent=
   options:
