@@ -15,6 +15,8 @@ export interface Loop {
   /** The play's `serial`, or else `place`. */
   readonly batchPlace: Place;
   readonly nodes: readonly string[];
+  /** Without the nodes on which it only runs commands and waits, as a play does on the host to which it delegates. */
+  readonly maintained: readonly string[];
   /** The distinct places of its steps. */
   readonly steps: readonly Place[];
   readonly upstream?: Upstream | undefined;

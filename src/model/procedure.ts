@@ -115,6 +115,8 @@ export interface StepPart extends Dependencies {
   readonly isAwaited?: boolean;
   /** `unknown`: its words suggest a disruption. That chooses among unknown steps, and never protects. */
   readonly looksDisruptive?: boolean;
+  /** `unknown` and `unread`: nothing suggests that it uncordons or retires its node. */
+  readonly leavesCordon?: boolean;
   /** `drain`: its options, if all are known. */
   readonly flags?: Readonly<Record<string, unknown>> | undefined;
   /** An installation: it is known not to load what it installs. */
@@ -263,6 +265,9 @@ export const onStatus = (ifSuccess: readonly Part[], ifFailure: readonly Part[])
 });
 
 export const cordons = ({ effect }: StepPart): boolean => effect === 'cordon' || effect === 'drain';
+
+/** Whether a step that is not understood may be the uncordon, or the end of its node. */
+export const mayUndo = ({ effect, leavesCordon }: StepPart): boolean => (effect === 'unknown' || effect === 'unread') && !leavesCordon;
 
 function collect(parts: readonly Part[], all: Part[]): Part[] {
   for (const part of parts) {

@@ -3,17 +3,17 @@ import { checkProcedure, type Proof } from '../../engine/checker/check.js';
 import type { NodeFault, Outcome } from '../../engine/checker/outcomes.js';
 import { overlaps } from '../../input/read/explain/problem.js';
 import { uniqueBy } from '../../model/collections.js';
-import { propertyOf } from '../../model/mistake-rules.js';
+import { GRACE_CUT_SHORT, IGNORES_BUDGETS, NOT_UNDONE, propertyOf } from '../../model/mistake-rules.js';
 import { type Place, placeOf, samePlace } from '../../model/place.js';
 import { type ActionStep, actionsOf, everyStep, type Plan } from '../../model/plan.js';
-import { type StepPart, stepsIn } from '../../model/procedure.js';
+import { mayUndo, type StepPart, stepsIn } from '../../model/procedure.js';
 import { definedFields, omit } from '../../model/values.js';
 import { pausedAndChecked } from '../catalogue/fresh-checks.js';
 import type { Situation } from './evidence/situation.js';
 import { WORDINGS } from './faults/wordings.js';
 import { checkPlan } from './plan-path.js';
 import { faultsOfDrain } from './steps/drain-options.js';
-import { disrupts } from './unrolled/turns.js';
+import { disrupts, isServer } from './unrolled/turns.js';
 import { type Unproved, unprovedIn } from './properties.js';
 import { keyOf, type StepEdit, type Suspect } from './suspect.js';
 
@@ -76,9 +76,12 @@ function suspectsOfOptions({ at, flags }: StepPart): Suspect[] {
   return faults.map((fault) => ({ ...omit(fault, ['edits']), place: at, step, work: step }));
 }
 
+/** A drain with such an option may have another fault as well. */
+const OF_OPTIONS: ReadonlySet<string> = new Set([IGNORES_BUDGETS, GRACE_CUT_SHORT]);
+
 /** Whether two suspects name one fault, perhaps at different lines. */
 function isSameFault(one: Suspect, other: Suspect): boolean {
-  if (propertyOf(one.rule) !== propertyOf(other.rule)) return false;
+  if (propertyOf(one.rule) !== propertyOf(other.rule) || OF_OPTIONS.has(one.rule) !== OF_OPTIONS.has(other.rule)) return false;
   const places = ({ place, step, work }: Suspect): Place[] => [place, placeOf(step), ...(work ? [placeOf(work)] : [])];
   return places(one).some((place) => places(other).some((second) => meet(place, second)));
 }
@@ -100,17 +103,26 @@ function undescribedIn({ outcomes, unread }: Proof): readonly Outcome[] {
 }
 
 export interface PathCheck {
+  /** The text decides whether a line may make up for a missing uncordon. */
+  readonly settled: (suspect: Suspect) => Suspect;
   /** Without those that `known` has. */
   readonly suspects: (known: readonly Suspect[]) => Suspect[];
   readonly unproved: Unproved;
 }
 
 export function checkAllPaths(situation: Situation): PathCheck {
-  const { plan, inventory, isReached } = situation;
+  const { plan, inventory, turns, isReached } = situation;
   const { procedure, proof } = plan.procedure ? { procedure: plan.procedure, proof: checkProcedure(plan.procedure) } : checkPlan(situation);
+  const steps = stepsIn(plan.procedure?.parts ?? []);
   const simulated = simulatedSteps(plan);
   const groups = simulatedGroups(plan);
   const isCompared = ({ at }: StepPart): boolean => simulated.some((one) => isAt(one, at));
+
+  /** The text gives a step several nodes, and the assumed cluster has found at most one worker for it. */
+  function lacksWorkers({ at }: StepPart): boolean {
+    const nodes = new Set(turns.flatMap(({ step, nodes: own }) => (isAt(step, at) ? own : [])));
+    return inventory.assumed !== undefined && nodes.size < 2 && !nodes.values().some((node) => isServer(inventory, node));
+  }
 
   /** The simulated path has the roles of its hosts, and the size of the cluster. */
   function counts(outcome: Outcome): boolean {
@@ -120,18 +132,29 @@ export function checkAllPaths(situation: Situation): PathCheck {
     if (undecidedAt || (dependsOnRole && isSeen)) return false;
     const { reach, work } = suspectOf(outcome, situation);
     if (reach === 'any') return true;
-    if (step.effect !== 'unknown' && isSeen) return false;
+    if (step.effect !== 'unknown' && isSeen && !(fault === 'concurrent' && lacksWorkers(step))) return false;
     return inventory.assumed !== undefined || !isSeen || !isReached(work!);
   }
 
   const found = (plan.procedure ? proof.outcomes : undescribedIn(proof)).filter(counts).map((outcome) => suspectOf(outcome, situation));
-  const otherDrains = stepsIn(plan.procedure?.parts ?? []).filter((step) => step.flags && !isCompared(step));
+  const otherDrains = steps.filter((step) => step.flags && !isCompared(step));
   const all = [...otherDrains.flatMap(suspectsOfOptions), ...found];
   // An assumed cluster may give two expressions one node, so that the drain of another node seems to protect the work.
   const isMisdirected = ({ fault, dependsOnRole, undecidedAt }: Outcome): boolean => fault === 'no-drain' && !dependsOnRole && !undecidedAt;
-  const mayAlias = inventory.assumed !== undefined && stepsIn(plan.procedure?.parts ?? []).some(({ effect }) => effect === 'drain');
+  const mayAlias = inventory.assumed !== undefined && steps.some(({ effect }) => effect === 'drain');
   const overruled = (mayAlias ? proof.outcomes : []).filter(isMisdirected).map((outcome) => suspectOf(outcome, situation));
+  function settled(suspect: Suspect): Suspect {
+    if (suspect.rule !== NOT_UNDONE || !plan.procedure) return suspect;
+    if (found.some((one) => one.rule === NOT_UNDONE && meet(one.place, suspect.place))) return { ...suspect, unread: undefined };
+    // The plan may have skipped an unknown task that puts the node back.
+    const skipped = steps.filter((step) => step.effect === 'unread' && mayUndo(step) && !isCompared(step));
+    const isOpen = ({ fault, place, undecidedAt }: Outcome): boolean =>
+      fault === 'never-uncordoned' && meet(place, suspect.place) && skipped.some(({ at }) => at === undecidedAt);
+    return { ...suspect, unread: suspect.unread ?? proof.outcomes.find(isOpen)?.undecidedAt };
+  }
+
   return {
+    settled,
     suspects: (known) =>
       uniqueBy(known.length === 0 ? [...all, ...overruled] : all, keyOf).filter(
         (suspect) => !known.some((other) => isSameFault(suspect, other)),

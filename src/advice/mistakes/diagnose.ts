@@ -121,15 +121,15 @@ export function* diagnose(pair: Pair, written: Linted, linters: Linters | undefi
 
   const open = effects.filter((effect) => !isStanding(effect, subject.careful));
   const situation = { ...unroll(pair), ...evidenceOf(pair, unexplainedOf(open, written), written.timeline) };
-  const suspects = suspectsOf(situation);
+  const paths = checkAllPaths(situation);
+  const suspects = suspectsOf(situation).map(paths.settled);
   const causes = lint ? yield* simulatedCauses(situation, suspects, open, subject, lint) : [];
   const confirmed = new Set(causes.map(({ found }) => found.mistake.key.replace(/\?$/, '')));
   const ofPlan = [
     ...suspects.filter((suspect) => standsAlone(suspect, situation)),
-    ...suspectsInBranches(pair),
+    ...suspectsInBranches(pair).map(paths.settled),
     ...suspectsInRollbacks(pair),
   ];
-  const paths = checkAllPaths(situation);
   const ofPaths = paths.suspects([...ofPlan, ...suspects.filter((suspect) => confirmed.has(keyOf(suspect)))]);
   const inText = [...ofPlan, ...ofPaths];
   const others = uniqueBy(inText, keyOf).filter((suspect) => !confirmed.has(keyOf(suspect)));

@@ -91,7 +91,9 @@ export function oneForEachLine(suspects: readonly Suspect[]): Suspect[] {
 
 /** The outermost loop or play of a runbook in which a step acts on a node. */
 export function loopAround({ outline }: Plan, { step, nodes }: Pick<Turn, 'step' | 'nodes'>): Loop | undefined {
-  return outline?.loops.findLast((loop) => loop.steps.some((place) => samePlace(place, step.at)) && loop.nodes.includes(nodes[0] ?? ''));
+  const [node = ''] = nodes;
+  const loops = outline?.loops.filter((loop) => loop.steps.some((place) => samePlace(place, step.at)) && loop.nodes.includes(node));
+  return loops?.findLast(({ maintained }) => maintained.includes(node)) ?? loops?.at(-1);
 }
 
 /** The list, selector or `hosts` that gives a turn its nodes. */

@@ -4,7 +4,7 @@ import { type Place, placeKey } from '../../model/place.js';
 import { cordons, type NodeRef, type Procedure, type StepPart, stepsIn } from '../../model/procedure.js';
 import { unlessThrows } from '../../model/values.js';
 import { afterCheck, afterOtherCheck, afterPause, afterStep, type NodeState, stopsPods, withoutOpenCheck } from './lifecycle.js';
-import { finishedIn, keyOfNodes, keysOfNodes, type Nodes, numberOf, targetsIn, withNode } from './nodes.js';
+import { finishedIn, keyOfNodes, keysOfNodes, type Nodes, numberOf, targetsIn, traitsOfNodes, withNode } from './nodes.js';
 import type { Observer, PropertyCheck, Visit } from './observer.js';
 import type { Outcome } from './outcomes.js';
 import { type Event, followPaths, TooManyPaths } from './paths.js';
@@ -34,6 +34,7 @@ export interface Proof {
 }
 
 type State = Nodes<NodeState>;
+type Sampling = typeof keysOfNodes | undefined;
 type StepEvent = Extract<Event, { kind: 'step' }>;
 type CheckEvent = Extract<Event, { kind: 'check' }>;
 
@@ -60,9 +61,9 @@ function heldIn(nodes: State): NodeRef[] {
 }
 
 /** Returns the steps that are `unexplained`. */
-function follow(procedure: Procedure, observers: readonly Observer[], isSample: boolean): StepPart[] {
+function follow(procedure: Procedure, observers: readonly Observer[], sampledBy: Sampling): StepPart[] {
   const { parts } = procedure;
-  const work = workIn(parts);
+  const work = workIn(parts, sampledBy);
   const targetsOf = targetsIn(parts);
   const isFinished = finishedIn(parts);
   const unexplained = new Set<StepPart>();
@@ -126,7 +127,7 @@ function follow(procedure: Procedure, observers: readonly Observer[], isSample: 
     }
   }
 
-  followPaths<State>(parts, { initial: new Map(), keyOf: keyOfNodes, after, sampledBy: isSample ? keysOfNodes : undefined });
+  followPaths<State>(parts, { initial: new Map(), keyOf: keyOfNodes, after, sampledBy });
   return [...unexplained];
 }
 
@@ -137,9 +138,9 @@ const mayTakeNode = (step: StepPart): boolean =>
   step.nodes !== undefined || cordons(step) || isKnownWork(step) || (step.effect === 'unknown' && step.node !== undefined);
 
 /** Undefined if there are too many paths. */
-function proofOf(procedure: Procedure, isSample: boolean): Proof | undefined {
+function proofOf(procedure: Procedure, sampledBy?: Sampling): Proof | undefined {
   const observers = CHECKS.map((check) => check(procedure));
-  const unexplained = unlessThrows(() => follow(procedure, observers, isSample), TooManyPaths);
+  const unexplained = unlessThrows(() => follow(procedure, observers, sampledBy), TooManyPaths);
   if (!unexplained) return undefined;
   const outcomes = observers.flatMap((observer) => observer.outcomes());
   return { outcomes: uniqueBy(outcomes, keyOf), unexplained, unread: procedure.unread };
@@ -149,10 +150,11 @@ function proofOfNodes(procedure: Procedure): Proof {
   const steps = stepsIn(procedure.parts);
   if (!steps.some(mayTakeNode))
     return { outcomes: [], unexplained: steps.filter(({ effect }) => effect === 'unknown'), unread: procedure.unread };
-  const proof = proofOf(procedure, false);
+  const proof = proofOf(procedure);
   if (proof) return proof;
   // A sample of the paths shows mistakes, and proves nothing.
-  const outcomes = proofOf(procedure, true)?.outcomes.filter(({ undecidedAt, step }) => !undecidedAt || step.nodes) ?? [];
+  const sample = proofOf(procedure, keysOfNodes) ?? proofOf(procedure, traitsOfNodes);
+  const outcomes = sample?.outcomes.filter(({ undecidedAt, step }) => !undecidedAt || step.nodes) ?? [];
   return { outcomes, unexplained: [], unread: steps.find(mayTakeNode)!.at };
 }
 

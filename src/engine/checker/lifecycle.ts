@@ -1,6 +1,6 @@
 /** The state of one node: serving, drained, changed, healthy, and serving again. */
 import type { Place } from '../../model/place.js';
-import type { CheckPart, StepPart } from '../../model/procedure.js';
+import { type CheckPart, mayUndo, type StepPart } from '../../model/procedure.js';
 import { isKnownWork } from './work.js';
 
 export interface NodeState {
@@ -17,6 +17,8 @@ export interface NodeState {
   readonly hasFailed?: true | undefined;
   /** A step since the drain or the work that may have done anything. */
   readonly unread?: StepPart | undefined;
+  /** The last such step that may have undone its cordon. */
+  readonly unreadUndo?: StepPart | undefined;
   /** A check of unknown meaning since then. */
   readonly unreadCheck?: CheckPart | undefined;
   /** The uncordon that has ended its drain, and whether no work had come between them. */
@@ -99,6 +101,7 @@ function afterWork(node: NodeState, step: StepPart, hasFailed: boolean): NodeSta
     isOff: leavesOff(step) || (step.effect === 'change' ? node.isOff : undefined),
     installed: loads ? undefined : node.installed,
     unread: undefined,
+    unreadUndo: undefined,
     unreadCheck: undefined,
   };
   if (hasFailed || worked.isOff || step.needsNoCheck || !needsCheck(step, node)) return worked;
@@ -111,13 +114,20 @@ export const isIdle = ({ drain, work, unread, unreadCheck }: NodeState): boolean
   drain === 'done' && !work && !unread && unreadCheck?.observes !== 'person';
 
 function afterUncordon(before: NodeState, step: StepPart): NodeState {
-  const { drain, unchecked, paused, weakCheck, failedCheck, strayCheck, unread, unreadCheck, undrainedWork, job } = before;
+  const { drain, unchecked, paused, weakCheck, failedCheck, strayCheck, unread, unreadCheck, undrainedWork, installed, job } = before;
   const wasIdle = (isIdle(before) && !undrainedWork) || undefined;
-  const endsDrain = wasIdle ?? (step.nodes !== undefined && drain !== undefined);
+  const unloaded = drain === 'done' && !before.hasFailed && installed?.effect === 'install-kubelet' ? installed : undefined;
+  const endsDrain = wasIdle ?? unloaded ?? (step.nodes !== undefined && drain !== undefined);
   const open = unchecked && { unchecked, paused, weakCheck, failedCheck, strayCheck, unread, unreadCheck };
   const isHasty = unchecked && drain && isStale(before) && !(weakCheck ?? failedCheck ?? unread ?? unreadCheck);
-  return { ...open, uncordon: endsDrain ? step : undefined, wasIdle, hastyUncordon: isHasty ? step : undefined, job };
+  return { ...open, uncordon: endsDrain ? step : undefined, wasIdle, hastyUncordon: isHasty ? step : undefined, installed: unloaded, job };
 }
+
+const afterUnread = (node: NodeState, step: StepPart): NodeState => ({
+  ...node,
+  unread: step,
+  unreadUndo: node.cordon && mayUndo(step) ? step : node.unreadUndo,
+});
 
 /** `isWork`: the step is known work, or the author shows that it is the work. */
 export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean, isWork: boolean): NodeState {
@@ -127,7 +137,7 @@ export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean,
       return hasFailed ? node : { ...node, cordon: step.nodes && !node.drain ? step : (node.cordon ?? step) };
     case 'drain': {
       const drain = hasFailed && node.drain !== 'done' ? 'failed' : 'done';
-      const cleared = { unread: undefined, unreadCheck: undefined, uncordon: undefined, undrainedStop: undefined };
+      const cleared = { unread: undefined, unreadUndo: undefined, unreadCheck: undefined, uncordon: undefined, undrainedStop: undefined };
       // A step that is not followed may have moved pods ahead of the drain.
       const work = node.work?.effect === 'unread' ? undefined : node.work;
       const earlier = node.drain ? {} : { undrainedWork: node.undrainedStop ?? work, work: undefined };
@@ -151,9 +161,9 @@ export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean,
     case 'boot':
       return afterWork(node, step, hasFailed);
     case 'unread':
-      return { ...node, unread: step, work: isWork ? step : node.work };
+      return { ...afterUnread(node, step), work: isWork ? step : node.work };
     case 'unknown':
-      return isWork ? afterWork(node, step, hasFailed) : { ...node, unread: step };
+      return isWork ? afterWork(node, step, hasFailed) : afterUnread(node, step);
     case 'change':
     case 'other':
     case 'reboot':
@@ -193,7 +203,7 @@ const SHOWS_HEALTH: readonly CheckPart['observes'][] = ['ready', 'renewed'];
 export function afterCheck(before: NodeState, check: CheckPart, hasFailed: boolean): NodeState {
   const { observes } = check;
   if (observes === 'outcome') return before.hasFailed || before.failedCheck ? { ...before, unreadCheck: check } : before;
-  if (observes === 'person' && before.uncordon) return { ...before, uncordon: undefined };
+  if (observes === 'person' && before.uncordon && !before.installed) return { ...before, uncordon: undefined };
   if (observes === 'cordon' && !before.cordon && !before.unchecked) return { ...before, cordonQuery: check };
   const isHealthy = !hasFailed && before.drain === 'done' && SHOWS_HEALTH.includes(observes);
   const node: NodeState = before.cordon ? { ...before, hasFailed: hasFailed || (isHealthy ? undefined : before.hasFailed) } : before;

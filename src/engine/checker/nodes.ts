@@ -31,6 +31,17 @@ export const keysOfNodes = memoize((nodes: Nodes<object>): string[] =>
   [...nodes].map(([name, node]) => `${name} ${keyOfNode(node)}`).sort(),
 );
 
+const traitsOfNode = memoize((node: object): string[] => {
+  const pairs = Object.entries(node).map(([field, value]) => [field, `${field}=${keyOfValue(field, value)}`] as const);
+  const shape = pairs.flatMap(([field, pair]) => (field.startsWith('unread') ? [] : /^(?:cordon|drain)$/.test(field) ? pair : field));
+  return [shape.sort().join(), ...pairs.map(([, pair]) => pair)];
+});
+
+/** Far fewer than the states of the nodes: which fields each has together, and the value of each field alone. */
+export const traitsOfNodes = memoize((nodes: Nodes<object>): string[] =>
+  [...nodes].flatMap(([name, node]) => traitsOfNode(node).map((trait) => `${name} ${trait}`)),
+);
+
 export const keyOfNodes = memoize((nodes: Nodes<object>): string => keysOfNodes(nodes).join());
 
 /** A field that is undefined is left out, and so is a node without fields. */

@@ -49,7 +49,7 @@ const isLikelier = (step: StepPart, other: StepPart | undefined): boolean =>
 /** The failure of anything else leads to its handler, and not to the work. */
 const mayBeQuestion = (part: StepPart | CheckPart): boolean => (part.kind === 'step' ? part.effect : part.observes) === 'unknown';
 
-export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
+export function workIn(parts: readonly Part[], sampledBy = keysOfNodes): ReadonlySet<StepPart> {
   const targetsOf = targetsIn(parts);
   const named = cordonedRefs(parts);
   const isFinished = finishedIn(parts);
@@ -116,7 +116,7 @@ export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
   followPaths<Nodes<Search>>(parts, {
     initial: new Map(),
     keyOf: keyOfNodes,
-    sampledBy: keysOfNodes,
+    sampledBy,
     after,
     followsFailure: mayBeQuestion,
   });

@@ -1,10 +1,9 @@
 /** Runs a runbook's reader for one cluster, within the limits and with the user's answers to its guesses. */
 import { parseAnswer } from '../../model/answer.js';
-import { namesInventedObject } from '../../model/assumed-cluster.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { token } from '../../model/place.js';
-import type { Procedure } from '../../model/procedure.js';
+import { type Procedure, stepsIn } from '../../model/procedure.js';
 import type { Answer, RunbookReading } from '../../model/reading.js';
 import { excerptUpTo, isManifestFile, runbookTooLarge } from '../../source/limits.js';
 import { showUnknown } from '../../source/shell.js';
@@ -21,7 +20,7 @@ import { caveatsOf, withAllVariables } from './missing-variables.js';
 import { withoutJoinedHosts } from './new-hosts.js';
 import { type Runbook, runbookText } from './open.js';
 import { optionalBranches, type Read, repairedBranches } from './options.js';
-import { onOneCluster, readProcedure, withOtherPaths } from './paths/read.js';
+import { givenVariables, onOneCluster, readProcedure, withOtherPaths } from './paths/read.js';
 import { placeAt } from './problems.js';
 import { stepsRestingOn, summaryOf } from './readings/guesses.js';
 import { guessKeys } from './readings/keys.js';
@@ -107,7 +106,7 @@ function readAnswers(file: string, text: string): ReadonlyMap<string, Answer> {
 export const procedureOf = memoizePerKey(
   (source: Parsed['source'], runbook: Runbook, answerTo?: RunbookContext['guess']) =>
     readProcedure(source, runbook, answerTo ?? (() => undefined)),
-  ({ args, variables }, answerTo?) => JSON.stringify([args, [...variables].filter(([, value]) => !namesInventedObject(value)), !answerTo]),
+  (runbook, answerTo?) => JSON.stringify([runbook.args, givenVariables(runbook), !answerTo]),
 );
 
 function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Inventory): Interpreted {
@@ -177,6 +176,8 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       ? context.problems
       : withAllVariables(context.problems, { text, given: runbook.variables, inventory }, problemsWith);
     const procedure = runbook.isTrial ? undefined : procedureOf(source, runbook, answers.size > 0 ? answerTo : undefined);
+    // A mistake may be in a file that only another path includes.
+    for (const path of new Set(stepsIn(procedure?.parts ?? []).map(({ at }) => at.file))) if (!used.has(path)) read(path);
     const named = withIds(steps);
     const guesses = context.guesses.map((guess) => ({
       ...summaryOf(guess),

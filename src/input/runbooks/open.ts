@@ -15,6 +15,8 @@ export interface Runbook
   readonly reader: RunbookReader;
   /** The reading only looks at the steps. It leaves out other environments, hidden variables, and what an acceptance is bound to. */
   readonly isTrial?: true;
+  /** The variables to which an assumed cluster has given its nodes. */
+  readonly filled?: ReadonlySet<string>;
   /** The limit that its text exceeds. Only an excerpt is then kept. */
   readonly refusal: string | undefined;
   /** The other files that it has read so far. */

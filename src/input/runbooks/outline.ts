@@ -8,7 +8,11 @@ import type { Source } from '../../source/source.js';
 import { offsetsOf, overlaps } from '../read/explain/problem.js';
 import { leavesOf, namedNodes } from './groups.js';
 import { placeAt } from './problems.js';
-import type { Invocation, RecoverySteps, RunbookLoop } from './runbook.js';
+import type { Invocation, RecoverySteps, RunbookLoop, RunbookStep } from './runbook.js';
+
+const nodesOf = (steps: readonly RunbookStep[]): string[] => [
+  ...new Set(steps.flatMap(({ document }) => namedNodes(document.each ?? document))),
+];
 
 function loopOf({ at, batchAt, steps, upstream }: RunbookLoop): Loop {
   const inner = [...steps, ...leavesOf(steps)];
@@ -17,7 +21,8 @@ function loopOf({ at, batchAt, steps, upstream }: RunbookLoop): Loop {
     isPlay: batchAt !== undefined,
     ...(upstream && { upstream }),
     batchPlace: placeAt(batchAt ?? at),
-    nodes: [...new Set(inner.flatMap(({ document }) => namedNodes(document.each ?? document)))],
+    nodes: nodesOf(inner),
+    maintained: nodesOf(inner.filter(({ document }) => document.action !== 'run' && document.action !== 'gate')),
     steps: uniqueBy(
       inner.map((step) => placeAt(step.at)),
       placeKey,

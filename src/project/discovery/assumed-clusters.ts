@@ -9,7 +9,8 @@ import type { RunOptions } from '../../model/options.js';
 export function onAssumedCluster(file: Parsed, runbook: Runbook, assumption: Assumption, isRequested: boolean): Parsed {
   const { inventory, variables, description, inventedVersion } = assumption;
   const assumed = { inventory, variables, cluster: { description, inventedVersion, isRequested } };
-  return { ...file, runbook: { ...runbook, variables: new Map([...variables, ...runbook.variables]) }, assumed };
+  const filled = new Set(variables.keys()).difference(runbook.variables);
+  return { ...file, runbook: { ...runbook, filled, variables: new Map([...variables, ...runbook.variables]) }, assumed };
 }
 
 /** A file that was named and cannot be read may be the cluster, so nothing is assumed then. */

@@ -8,6 +8,10 @@ const test = suite('the checker, on scripts');
 const loop = (body: readonly string[], head = 'set -e') =>
   [head, `for n in $(kubectl get nodes -o name); do old=$(${BOOT_ID})`, ...body, 'done'].join('\n');
 
+/** For one node. The drain is in line 2. */
+const once = (...rest: string[]) => ['set -e; n=$1', DRAIN, ...rest].join('\n');
+
+const UPGRADE = 'ssh "$n" apt-get -y dist-upgrade';
 const WORK = `${REBOOT}; ${BOOTED}`;
 const REST = [WORK, UNCORDON];
 const KUBELET = 'ssh "$n" "apt-get install -y kubelet=1.34.3-1.1 && systemctl restart kubelet"';
@@ -32,6 +36,23 @@ const CASES: Record<string, [script: string, outcomes: string[], args?: string[]
     ['set -e; n=$1', DRAIN, UNCORDON, 'ssh "$2" sudo reboot'].join('\n'),
     ['uncordoned-early@3'],
   ],
+
+  'an upgrade of packages after an early uncordon': [loop([DRAIN, UNCORDON, UPGRADE]), ['uncordoned-early@4']],
+  'the same after work that may be skipped': [loop([DRAIN, `if ssh "$n" test -f /run/due; then ${WORK}; fi`, UNCORDON, UPGRADE]), []],
+  'a kubelet that is loaded after its uncordon': [
+    ['set -e; n=$1', DRAIN, 'ssh "$n" apt-get install -y kubelet=1.34.3-1.1', UNCORDON, 'ssh "$n" systemctl restart kubelet'].join('\n'),
+    ['in-order?@3', 'uncordoned-early@4'],
+  ],
+
+  'no uncordon after unknown work on the host': [once('ssh "$n" /opt/acme/agent --apply'), ['never-uncordoned@2']],
+  'no uncordon after a script that patches': [once('./patch-node.sh "$n"'), ['never-uncordoned@2']],
+  'no uncordon after an unknown notice': [once(REBOOT, 'acmectl notify "work complete"'), ['never-uncordoned@2']],
+  'no uncordon after an installer on the own host': [once('curl -sfL https://get.k3s.io | sh -'), ['never-uncordoned@2']],
+  'a script that may be the uncordon': [once(REBOOT, './step3.sh "$n"'), ['put-back?@4']],
+  'a script on the host that may be the uncordon': [once(REBOOT, 'ssh "$n" /opt/acme/finish'), ['put-back?@4']],
+  'a program that may be the uncordon': [once(REBOOT, 'acmectl release "$n"'), ['put-back?@4']],
+  'unknown work that may retire the node': [once('acmectl machine destroy "$n"'), ['put-back?@3']],
+  'an uncordon of the last node alone': [`${loop([DRAIN, WORK])}\n${UNCORDON}`, ['never-uncordoned@3']],
 
   'a failure that nothing stops': [loop([DRAIN, ...REST], ''), ['drain-ignored@3']],
   'a status that is tested': [loop([DRAIN, '[ $? -eq 0 ] || exit 1', ...REST], ''), []],

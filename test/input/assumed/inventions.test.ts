@@ -76,4 +76,56 @@ test('the timeout of a drain is not asked for, since no mistake depends on it', 
   assert.equal(rulesOf(script(`${drain} || true`, 'ssh "$1" sudo reboot')).slice(0, 1), ['drain/failure-ignored']);
 });
 
+const onController = (words: string) => `{ command: 'kubectl ${words}', delegate_to: localhost }`;
+const DRAIN = onController('drain {{ inventory_hostname }} --ignore-daemonsets');
+const READY = onController('wait --for=condition=Ready node/{{ inventory_hostname }} --timeout=5m');
+const UNCORDON = onController('uncordon {{ inventory_hostname }}');
+const HOSTS = '[masters]\noak\n[workers]\nelm\nash\nyew\n';
+const rolling = (...tasks: string[]) => playbook('workers\n  serial: 1', HOSTS, ...tasks);
+
+test('a switch gets no node, so a script that is dry by default does not pass by accident', () => {
+  const run = 'run() { if [ "$DRY_RUN" = true ]; then echo "$@"; else "$@"; fi; }';
+  const steps = ['run kubectl drain worker-1 --ignore-daemonsets', 'run ssh worker-1 reboot', 'sleep 90', ready('worker-1')];
+  const { status, cluster } = lint(script('DRY_RUN=${DRY_RUN:-true}', run, ...steps, 'run kubectl uncordon worker-1'), '--assume-cluster');
+  assert.is(status, 1);
+  assert.not.match(JSON.stringify(cluster ?? ''), 'DRY_RUN');
+});
+
+test('a name that each host of a play reads is not filled in with one node', () => {
+  const own = [DRAIN, 'reboot: {}', READY, UNCORDON].map((task) => task.replace('inventory_hostname', 'node_name'));
+  const lookup = ['{ command: cat /etc/node-name, register: own }', "set_fact: { node_name: '{{ own.stdout | trim }}' }"];
+  assert.not.ok(rulesOf(rolling(...lookup, ...own)).includes('plan/no-drain'));
+  assert.ok(rulesOf(rolling(...lookup, ...own.slice(0, -1))).includes('plan/not-undone'));
+});
+
+test('a missing uncordon is a mistake beside unknown work on the host, and a question beside a task that may be the uncordon', () => {
+  const isNamed = (last: string) =>
+    lint(rolling(DRAIN, 'reboot: {}', READY, last)).open.some(({ rule, mistake }) => rule === 'plan/not-undone' && !mistake.question);
+  assert.ok(isNamed('command: /opt/acme/report'));
+  assert.not.ok(isNamed('{ acme_node: { schedulable: true }, delegate_to: localhost }'));
+  assert.not.ok(isNamed('{ acme_node: { schedulable: true }, delegate_to: localhost, when: earlier | changed }'));
+});
+
+test('a play does not maintain the host to which it delegates', () => {
+  const tasks = [DRAIN, 'reboot: {}', READY, UNCORDON, '{ command: /opt/acme/note, delegate_to: localhost }'];
+  const text = tasks.map((task) => `- ${task.replace('localhost', 'oak')}\n`).join('');
+  const playOf = (hosts: string, file: string) => `- { hosts: '${hosts}', serial: 1, tasks: [import_tasks: ${file}] }\n`;
+  const files = (hosts: string, file: string) => ({
+    'plan.yml': playOf('masters', 'node.yml') + playOf(hosts, file),
+    'node.yml': text,
+    'copy.yml': text,
+    'hosts.ini': HOSTS,
+  });
+  assert.not.ok(rulesOf(files('workers', 'node.yml')).includes('plan/wrong-order'));
+  assert.ok(rulesOf(files('masters:workers', 'copy.yml')).includes('plan/wrong-order'));
+});
+
+test('a mistake in a file that only another path includes has its line', () => {
+  const files = {
+    ...playbook('absent\n  serial: 1', HOSTS, 'include_tasks: node.yml'),
+    'node.yml': ['debug: {}', DRAIN, 'reboot: {}', READY].map((task) => `- ${task}\n`).join(''),
+  };
+  assert.ok(lint(files).items.includes('plan/not-undone:2'));
+});
+
 test.run();

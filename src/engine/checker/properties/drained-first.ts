@@ -27,6 +27,13 @@ export const drainedFirst: PropertyCheck = ({ parts }) => {
   const isAddressed = (step: StepPart): boolean =>
     named.has(step.node) || steps.some((one) => one.effect === 'uncordon' && one.node === step.node);
 
+  /** The drains and the uncordons that have work between them on some path. */
+  const aroundWork = new Set<Outcome['attempt']>();
+
+  /** A path may skip the work of a drain. That does not make the drain one for the work on another host. */
+  const isForOtherWork = ({ fault, attempt, step }: Outcome): boolean =>
+    aroundWork.has(attempt) && (fault === 'drained-late' || (fault === 'uncordoned-early' && !named.has(step.node)));
+
   function undrained({ node, nodes }: Visit, step: StepPart): Lapse {
     if (node.uncordon) return { fault: 'uncordoned-early', ...at(node.uncordon) };
     if (node.cordon) return { fault: 'only-cordoned', ...at(node.cordon) };
@@ -80,7 +87,10 @@ export const drainedFirst: PropertyCheck = ({ parts }) => {
     step(visit, step, isWork) {
       const { node, values } = visit;
       if (step.effect === 'uncordon') noteLateDrain(visit, true);
+      if (step.effect === 'uncordon' && node.drain === 'done' && node.work) aroundWork.add(step).add(node.cordon);
       const isEarly = step.effect === 'install-kubelet' && node.wasIdle;
+      if (step.effect === 'change' && step.node !== undefined && !step.nodes && node.wasIdle && node.uncordon && !node.unread)
+        outcomes.add({ fault: 'uncordoned-early', ...at(node.uncordon), step }, values);
       if (!isWork && !isEarly && (step.effect === 'unknown' || !stopsPods(step, node))) return;
       if (node.drain === 'done' || node.isRetired) return outcomes.hold(step, values);
       const lapse = lapseOf(visit, step);
@@ -88,6 +98,14 @@ export const drainedFirst: PropertyCheck = ({ parts }) => {
     },
     next: (visit) => noteLateDrain(visit, false),
     end: (visit) => noteLateDrain(visit, false),
-    outcomes: () => outcomes.all().flatMap(settled),
+    outcomes: () =>
+      outcomes
+        .all()
+        .filter(
+          ({ step, attempt }) =>
+            step.effect !== 'change' || !(attempt?.kind === 'step' && attempt.effect === 'uncordon' && aroundWork.has(attempt)),
+        )
+        .map((one) => (isForOtherWork(one) ? { ...undecidedAt(one.step.at, one), fault: 'no-drain' as const } : one))
+        .flatMap(settled),
   };
 };

@@ -56,6 +56,7 @@ export const oneAtATime: PropertyCheck = ({ parts }) => {
   function counts({ fault, step, undecidedAt }: Outcome): boolean {
     if (undecidedAt) return true;
     if (fault === 'skipped-while-cordoned') return undone.has(step) && !ofBatches.has(step);
+    if (fault === 'concurrent') return step.effect !== 'drain' || undone.has(step);
     return fault !== 'all-drained' || undone.has(drainOf.get(step)!);
   }
 
@@ -70,6 +71,8 @@ export const oneAtATime: PropertyCheck = ({ parts }) => {
       const isBesideOthers = job !== undefined && together(visit, (other) => other.job !== undefined).length > 1;
       if (!takes && (step.disrupts ?? isKnownWork(step)) && isBesideOthers) overlap(job, step, visit);
       if (step.disrupts) noteOthers(visit, job);
+      // Drains that are undone later are a maintenance, whatever its work is.
+      if (step.effect === 'drain' && job && !step.nodes) takeNode(visit, step, job);
       if (!takes) return;
       if (job) takeNode(visit, step, job);
       else if (batch) overlap(batch, step, visit);

@@ -1,5 +1,5 @@
 /** Every normal end has undone its cordons, or has retired the node. */
-import type { StepPart } from '../../../model/procedure.js';
+import { mayUndo, type StepPart } from '../../../model/procedure.js';
 import { isStale } from '../lifecycle.js';
 import type { PropertyCheck, Visit } from '../observer.js';
 import { collectOutcomes, type Outcome, undecidedAt } from '../outcomes.js';
@@ -15,16 +15,16 @@ export const putBack: PropertyCheck = ({ parts }) => {
   const workOf = new Map<Outcome['place'], StepPart>();
 
   function leave({ node, values }: Visit, isEnd: boolean): void {
-    const { cordon, work, isOff, hasFailed, unread, unreadCheck } = node;
+    const { cordon, work, isOff, hasFailed, unreadUndo, unreadCheck } = node;
     if (cordon && isOff) retirements.set(cordon, work ?? cordon);
     if (!cordon || !work || isOff || hasFailed) return;
     workOf.set(cordon.at, work);
     // A procedure may leave its last node cordoned because that has failed a check.
-    const unknown = unread ?? (isEnd ? unreadCheck : undefined);
+    const unknown = unreadUndo ?? (isEnd ? unreadCheck : undefined);
     if (unknown) outcomes.add({ fault: 'left-cordoned', place: cordon.at, step: cordon, undecidedAt: unknown.at }, values);
     // A node that was cordoned before the run is meant to stay so.
     const mayBeMeant = unknown ?? node.cordonQuery;
-    if (!unread) outcomes.add({ fault: mayBeMeant ? 'never-uncordoned' : 'left-cordoned', place: cordon.at, step: cordon }, values);
+    if (!unreadUndo) outcomes.add({ fault: mayBeMeant ? 'never-uncordoned' : 'left-cordoned', place: cordon.at, step: cordon }, values);
   }
 
   function settled(outcome: Outcome): Outcome[] {
@@ -32,7 +32,7 @@ export const putBack: PropertyCheck = ({ parts }) => {
     if (fault === 'uncordoned-before-return' || fault === 'other-uncordoned') return [outcome];
     if (outcomes.holdsSomewhere(step)) return fault === 'left-cordoned' ? [outcome] : [];
     const work = workOf.get(place)!;
-    const mayRetire = work.effect === 'unknown' && !awaited.has(work);
+    const mayRetire = mayUndo(work) && !awaited.has(work);
     const unknown = retirements.get(step) ?? strayUncordon ?? (mayRetire || work.effect === 'unread' ? work : undefined);
     const never: Outcome = { ...outcome, fault: 'never-uncordoned' };
     return [unknown ? undecidedAt(unknown.at, never) : never];
@@ -43,7 +43,7 @@ export const putBack: PropertyCheck = ({ parts }) => {
       if (step.effect === 'retire' && node.cordon) retirements.set(node.cordon, step);
       if (step.effect !== 'uncordon') return;
       if (node.cordon && node.work) outcomes.hold(node.cordon, values);
-      if (!node.cordon && !node.work) strayUncordon ??= step;
+      if (!node.work && !nodes.values().some(({ cordon }) => cordon)) strayUncordon ??= step;
       for (const { cordon, work } of step.nodes && !node.cordon ? nodes.values() : [])
         if (cordon && work) outcomes.add({ fault: 'other-uncordoned', place: step.at, step: cordon, undecidedAt: step.at }, values);
     },

@@ -1,6 +1,6 @@
 /** A script that is given its node at run time is linted for one node of the assumed cluster. */
 import type { Finding } from '../../../model/finding.js';
-import { type Part, type StepPart, stepsIn } from '../../../model/procedure.js';
+import { everyPart, type Part, type StepPart, stepsIn } from '../../../model/procedure.js';
 import { escapeRegex } from '../../../model/regex.js';
 import { overlaps } from '../../read/explain/problem.js';
 import { roleInHostName } from '../../runbooks/host-roles.js';
@@ -48,19 +48,38 @@ const needsNode = ({ effect, alsoNeeds }: StepPart): boolean =>
 const isLoopedOver = (name: string, { text }: Trial): boolean =>
   new RegExp(String.raw`\bfor \w+ in "?\$\{?${escapeRegex(name)}\b`).test(text);
 
+const askedAt = ({ at }: StepPart, { findings }: Trial): string[] =>
+  findings.filter((finding) => finding.asks && overlaps(finding.evidence[0].place, at)).flatMap(namesIn);
+
+/** Each host of a play has its own value, so one node for all would be the wrong node for the others. */
+function perHostIn(parts: readonly Part[], trial: Trial): string[] {
+  const plays = everyPart(parts).filter((part) => part.kind === 'each' && part.members?.length !== 1);
+  const isOfHost = ({ effect, node }: StepPart): boolean => effect === 'drain' && node?.startsWith('${host in ') === true;
+  return stepsIn(plays)
+    .filter(isOfHost)
+    .flatMap((step) => askedAt(step, trial));
+}
+
 /** The variable for the node of a step. After `NODE=$1` or in a loop, its line asks for another name than the procedure has. */
 function variableOf(step: StepPart, candidates: readonly string[], trial: Trial): string | undefined {
-  const { node, at } = step;
+  const { node } = step;
   if (candidates.length === 0 || !node?.includes('${') || !needsNode(step)) return undefined;
-  const asked = trial.findings.filter((finding) => finding.asks && overlaps(finding.evidence[0].place, at)).flatMap(namesIn);
+  const asked = askedAt(step, trial);
   const own = candidates.filter((name) => asked.includes(name));
   const named = candidates.find((name) => node.includes(`\${${name}}`) || node.includes(`\${argument_${name}}`));
   return named ?? own.find((name) => node.includes('${argument_') || mayNameNode(name) || isLoopedOver(name, trial));
 }
 
+/** The procedure compares it with fixed values, and gives it to no step as a node. A node name would only choose an arm. */
+function isSwitch(name: string, parts: readonly Part[]): boolean {
+  const isCompared = (part: Part): boolean => part.kind === 'branch' && part.on === name && part.arms.some(({ value }) => value);
+  return !mayNameNode(name) && everyPart(parts).some(isCompared) && !stepsIn(parts).some(({ node }) => node?.includes(`\${${name}}`));
+}
+
 /** `parts` are those of the procedure. If they show no variable, the likeliest is tried, and the script's own host comes last. */
 export function openVariables(trial: Trial, parts: readonly Part[], given: Variables): OpenVariables {
-  const candidates = candidatesIn(trial).filter((name) => !given.has(name));
+  const perHost = perHostIn(parts, trial);
+  const candidates = candidatesIn(trial).filter((name) => !given.has(name) && !perHost.includes(name) && !isSwitch(name, parts));
   const ofSteps = stepsIn(parts).flatMap((step) => variableOf(step, candidates, trial) ?? []);
   const ownNode = candidates.includes(OWN_HOST) ? ownNodeIn(trial, parts, ofSteps) : undefined;
   const shown = [...new Set(ownNode === undefined ? ofSteps : [...ofSteps, OWN_HOST])];

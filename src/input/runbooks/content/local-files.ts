@@ -100,6 +100,11 @@ const searchIn = memoizePerKey(
   (planFile, folders) => [planFile, ...folders].join('\n'),
 );
 
+const significantIn = memoizePerKey(
+  (_files: RepositoryFiles, name: string, _file: string, text: string) => significantContent(name, text),
+  (name, file, _text) => `${name}\n${file}`,
+);
+
 /** The significant content of each file. */
 export function usedFiles(texts: readonly string[], folders: readonly string[], search: FileSearch): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
@@ -112,7 +117,7 @@ export function usedFiles(texts: readonly string[], folders: readonly string[], 
         const written = search.files.read(file);
         // A digest in one word would be masked as a credential.
         const digest = (): string => search.files.digest?.(file)?.split('').join(' ') ?? '';
-        const content = written === undefined ? digest() : significantContent(`${option} ${baseName(file)}`, written);
+        const content = written === undefined ? digest() : significantIn(search.files, `${option} ${baseName(file)}`, file, written);
         found.set(file, content);
         pending.push({ text: content, homes: [folderOf(file), ...folders], isFile: true });
       }

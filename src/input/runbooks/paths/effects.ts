@@ -19,6 +19,7 @@ import { lookUp } from '../../../model/values.js';
 import { hasUnknown, showUnknown } from '../../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
 import { gatesOf, hasTarget, namedNodes } from '../groups.js';
+import { leavesCordon } from './undo-words.js';
 
 /** Where a step or a command stands. */
 export interface Site {
@@ -33,7 +34,7 @@ export interface Site {
 /** An ssh destination and `node/NAME` stand for the node of that name. */
 export const nodeRef = (expression: string): NodeRef => showUnknown(expression.replace(/^.*@|^nodes?\//, ''));
 
-type Details = Pick<StepPart, 'isAwaited' | 'looksDisruptive' | 'alsoNeeds' | 'needsRestart' | 'flags'>;
+type Details = Pick<StepPart, 'isAwaited' | 'looksDisruptive' | 'leavesCordon' | 'alsoNeeds' | 'needsRestart' | 'flags'>;
 
 const step = (effect: NodeEffect, node: NodeRef | undefined, { at, canFail }: Site, details: Details = {}): StepPart => ({
   kind: 'step',
@@ -125,7 +126,7 @@ function effectsOf(draft: StepDraft): [NodeEffect, Details][] {
     case 'taint':
     case 'surge':
     case 'disconnect':
-      return [['unread', {}]];
+      return [['unread', { leavesCordon: true }]];
     case undefined:
     case 'add':
     case 'apply':
@@ -183,14 +184,15 @@ function kubeletParts({ effect, startsKubelet, unknownVersion = '' }: Call, site
 const ORDERED: readonly EffectTag[] = ['renews-certificates', 'generates-credentials', 'replaces-ca', 'restarts-static-pods'];
 
 /** A call whose effect no step describes. */
-function otherParts(call: Call, site: Site): Part[] {
+function otherParts(call: Call, text: string, site: Site): Part[] {
   const { footprint, description, looksDisruptive = false, risks = [], tags, memberChange, balancer } = call;
   const { host, mentioned } = site;
   if (balancer) return [step('other', undefined, site, { alsoNeeds: 'put-back' })];
   if (tags?.some((tag) => ORDERED.includes(tag)) || memberChange) return [step('change', host, site, { alsoNeeds: 'in-order' })];
   if (isHarmlessCall(call)) return [];
   const isUnknown = !description && !call.onlyFiles && (!footprint || footprint.isUnknown === true);
-  if (isUnknown) return [step('unknown', mentioned ?? host, site, { looksDisruptive })];
+  if (isUnknown)
+    return [step('unknown', mentioned ?? host, site, { looksDisruptive, leavesCordon: leavesCordon(text, host !== undefined) })];
   const isOnHost = risks.some(({ kind }) => kind !== 'remote');
   return isOnHost ? [step('change', host, site)] : [];
 }
@@ -218,7 +220,7 @@ function partsOfCall(call: Call, text: string, outer: Site): Part[] {
       return partsOfStep({ action: 'wait', duration: effect.duration }, site);
     case 'workloads':
       if (effect.action === 'gate') return [check('unknown', undefined, site)];
-      return effect.node === undefined ? [] : [step('unread', nodeRef(effect.node), site)];
+      return effect.node === undefined ? [] : [step('unread', nodeRef(effect.node), site, { leavesCordon: true })];
     case 'delete-nodes':
       return refsOf(effect.nodes.names).map((node) => step('retire', node, site, { alsoNeeds: 'in-order' }));
     case 'reset-node':
@@ -249,7 +251,7 @@ function partsOfCall(call: Call, text: string, outer: Site): Part[] {
     case 'stop-containers':
     case 'uninstall':
     case 'unknown':
-      return isReadOnlyCall(call) && AWAITS_VERSION.test(text) ? [check('renewed', mentioned, site)] : otherParts(call, site);
+      return isReadOnlyCall(call) && AWAITS_VERSION.test(text) ? [check('renewed', mentioned, site)] : otherParts(call, text, site);
   }
 }
 

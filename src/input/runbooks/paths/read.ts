@@ -24,10 +24,14 @@ const ON_OTHER_PATH = {
   isDestructive: true,
 } as const;
 
+/** The procedure rests on no node that an assumed cluster has filled in. */
+export const givenVariables = ({ variables, filled }: Runbook): [string, string][] =>
+  [...variables].filter(([name, value]) => !filled?.has(name) && !namesInventedObject(value));
+
 /** Undefined for a format that has only one path. */
 export function readProcedure(input: Input, runbook: Runbook, answerTo: RunbookContext['guess']): Procedure | undefined {
   const { reader, files, args, vocabulary } = runbook;
-  const variables = new Map([...runbook.variables].filter(([, value]) => !namesInventedObject(value)));
+  const variables = new Map(givenVariables(runbook));
   const context = createContext({ inventory: STAND_IN_CLUSTER, files, args, variables, vocabulary, answerTo }, OPERATIONS);
   try {
     const procedure = reader.readProcedure?.(input, context);

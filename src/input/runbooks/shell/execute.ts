@@ -1,4 +1,5 @@
 /** Walks a syntax tree and collects the steps that it would carry out. No program is ever started. */
+import { memoizeRecent } from '../../../model/memoize.js';
 import type { Syntax } from '../../../source/shell.js';
 import { statesEffect } from '../stated-effects.js';
 import { runDirective, runIfDeclared } from './declarations.js';
@@ -173,12 +174,13 @@ function runStatement(state: State, node: Syntax.Statement): Status {
   return status;
 }
 
+/** The value may be what makes the command harmless, as in `--dry-run=$MODE`. */
+const mayDisrupt = memoizeRecent((text) => [text, text.replaceAll(/\S*\$\S*/g, '')].some(looksDisruptive), 1024);
+
 /** Whether a default may be the reason why a statement has added no step. */
 function maySkipWork(state: State, node: Syntax.Statement): boolean {
   const hasDefault = state.session.provenance.current.some(({ kind }) => kind === 'default' || kind === 'assumption');
   const isLogged = /^(?:echo|printf)\b[^&|;]*$/.test(textOf(state, node));
-  // The value may be what makes the command harmless, as in `--dry-run=$MODE`.
-  const mayDisrupt = (text: string): boolean => [text, text.replaceAll(/\S*\$\S*/g, '')].some(looksDisruptive);
   return hasDefault && !isLogged && reachableTexts(state, textOf(state, node)).some(mayDisrupt);
 }
 

@@ -39,7 +39,7 @@ export function runUnavailable(state: State, shell: SimpleCommand): Status {
     report(state, 'error', 'this command depends on an unknown value and is not simulated', variableAdvice(state, hosts.join(' ')));
     return 0;
   }
-  if (isInstaller && !hosts && isScript) {
+  if (isInstaller && !hosts && isScript && !state.recording) {
     report(state, 'error', 'this command acts on the host that runs the script and is not simulated', NAME_THE_HOST);
     return 0;
   }

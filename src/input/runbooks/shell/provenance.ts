@@ -2,6 +2,7 @@
  * Follows where values come from: a default, the output of a command, or one of several branches.
  * A statement has the sources of what it reads, and those that the statements around it have read so far.
  */
+import { contains } from '../../../model/memoize.js';
 import { hasUnknown, unknownValue } from '../../../source/shell.js';
 import type { FileSpan, Invocation, RunbookProblem } from '../runbook.js';
 
@@ -35,8 +36,10 @@ export type Source =
 type Sources = readonly Source[];
 type Stored = string | ReadonlyMap<string, string>;
 
-const union = (known: Sources, added: Sources): Sources =>
-  added.length === 0 || known === added ? known : known.length === 0 ? added : [...new Set([...known, ...added])];
+function union(known: Sources, added: Sources): Sources {
+  if (known === added || known.length === 0) return added;
+  return added.every((source) => contains(known, source)) ? known : [...new Set([...known, ...added])];
+}
 
 const withoutOutputs = (sources: Sources): Sources => sources.filter(({ kind }) => kind !== 'output');
 const isUnknown = (value: Stored): boolean => (typeof value === 'string' ? hasUnknown(value) : [...value.values()].some(hasUnknown));

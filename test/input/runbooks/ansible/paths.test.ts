@@ -45,6 +45,38 @@ const CASES: Record<string, [string, string[], object?]> = {
     ),
     ['concurrent'],
   ],
+  'a group of unknown name': [play('rack_b', ...SOUND), ['concurrent']],
+  'a name that is that of a host': [play('pve1', ...SOUND), []],
+  'a list that the operator names': [play("'{{ target_hosts }}'", ...SOUND), ['concurrent']],
+  'a group that a loop fills': [
+    play('localhost', "add_host: { name: '{{ item }}', groups: due }, loop: '{{ names }}'") + play('due', ...SOUND),
+    ['concurrent'],
+  ],
+  'a group with one added host': [play('localhost', "add_host: { name: '{{ name }}', groups: due }") + play('due', ...SOUND), []],
+  'a test for a group': [play('all', `block: ${list(...SOUND)}, when: "inventory_hostname in groups['workers']"`), ['concurrent']],
+  'a test for one of two groups': [
+    play('all', `block: ${list(...SOUND)}, when: "'a' in group_names or 'b' in group_names"`),
+    ['concurrent'],
+  ],
+  'a test that excludes one host': [play('workers', `block: ${list(...SOUND)}, when: inventory_hostname != spare`), ['concurrent']],
+  'a test for the first host of a group': [
+    play('all', `block: ${list(...SOUND)}, when: "inventory_hostname in groups['workers'][:1]"`),
+    [],
+  ],
+  'hosts that are shut down and started together': [
+    play('workers', DRAIN, ...['shutdown', 'start'].map((verb) => `command: 'virsh ${verb} ${HOST}', delegate_to: localhost`), UNCORDON),
+    ['concurrent'],
+  ],
+  'hosts that are drained together for good': [play('workers', DRAIN), []],
+  'a play for other hosts after work that may be skipped': [
+    play(ROLLING, DRAIN, PROBE, `${REBOOT}, when: probe.stat.exists`, READY, UNCORDON) + play('masters, serial: 1', REBOOT, READY),
+    [],
+  ],
+  'an assertion of the next host about itself': [
+    play(ROLLING, PROBE, 'assert: { that: probe.stat.size < limit }', DRAIN, REBOOT, UNCORDON),
+    ['no-check'],
+  ],
+  'no uncordon after a missing role': [play(ROLLING, DRAIN, 'include_role: { name: acme.firmware }', 'pause: {}'), ['never-uncordoned']],
   'a group of one host': [play('workers', ...SOUND), [], inventory('w1')],
   'a group of three hosts': [play('workers', ...SOUND), ['concurrent'], inventory('w[1:3]')],
   'a limit of one host': [play('workers', ...SOUND), [], { ...inventory('w[1:3]'), args: ['--limit', 'w2'] }],

@@ -5,7 +5,7 @@ import { callOf, setFact } from '../action.js';
 import { ABOUT_LIMIT } from '../checks.js';
 import { keywordOf, loopKeyOf } from '../iterations.js';
 import { isTemplate } from '../jinja/evaluate.js';
-import { isYes, listOf, mappingOf, memberOf, numberOf, textOf } from '../jinja/values.js';
+import { isYes, listOf, mappingOf, memberOf, namesOf, numberOf, textOf } from '../jinja/values.js';
 import { type Call, holdsFor, type Outcome, resultOf } from '../modules/call.js';
 import { identifiesHost } from '../modules/own-node.js';
 import { COMMAND_MODULES, keyOfTask, type Task } from '../task.js';
@@ -77,11 +77,19 @@ function failOrAssert(call: Call, position: Position): Part[] {
   return conditions.length === 0 ? [] : guarded([violation], position, at, () => failing(position));
 }
 
+/** `add_host` runs once for a play, so only a loop or a further task gives its group several hosts. */
+function noteGroups({ task, args }: Call, { reading }: Position): Part[] {
+  const { groups, group, groupname, key } = args();
+  const isRepeated = task.module === 'group_by' || loopKeyOf(task) !== undefined;
+  for (const name of namesOf(groups ?? group ?? groupname ?? key)) reading.groups.set(name, isRepeated || reading.groups.has(name));
+  return [];
+}
+
 export function actionParts(task: Task, position: Position): Part[] {
   const { scope, target } = position;
   const call = withNamedNodes(callOf({ task, scope, target, environment: environmentOf(scope, target, task.at) }), position);
   if (task.directive === undefined && (task.module === 'fail' || task.module === 'assert')) return failOrAssert(call, position);
-  if (task.module === 'add_host' || task.module === 'group_by') return [];
+  if (task.module === 'add_host' || task.module === 'group_by') return noteGroups(call, position);
   const { parts, outcome } = perform(call, position);
   const limit = isYes(keywordOf(call, 'run_once')) ? 'one-of-batch' : numberOf(keywordOf(call, 'throttle')) !== 0 && 'some';
   if (limit) limitHosts(parts, limit, position);

@@ -1,12 +1,26 @@
 /** Turns the conditions of tasks into branches. */
-import { type Arm, cordons, everyPart, FAILURE, type Part, QUERY, STATUS, stepsIn, SUCCESS } from '../../../../model/procedure.js';
+import {
+  type Arm,
+  cordons,
+  everyPart,
+  FAILURE,
+  mayUndo,
+  type Part,
+  QUERY,
+  STATUS,
+  type StepPart,
+  stepsIn,
+  SUCCESS,
+} from '../../../../model/procedure.js';
 import { check } from '../../paths/effects.js';
 import { placeAt } from '../../problems.js';
 import type { FileSpan } from '../../runbook.js';
 import { claimsOf, enclosed, operandsOf } from '../claims.js';
+import { membersByName } from '../group-names.js';
 import { isTemplate } from '../jinja/evaluate.js';
 import { textOf } from '../jinja/values.js';
-import { block, jump, limitHosts, newLabel, type Position, stepAt } from './reading.js';
+import { block, jump, limitHosts, newLabel, type Position, type Source, stepAt } from './reading.js';
+import { HOST } from './stand-ins.js';
 import { isChoice, SKIPPED_STATUS, sourceOf, statusOf, truthAfter, truthIn, withRevisions, wordsOf } from './values.js';
 
 /** The name of the host equals a value that all hosts share. */
@@ -18,6 +32,22 @@ export const selectsOneHost = (condition: unknown): boolean =>
   claimsOf(textOf(condition)).some(({ subject, values, isNegated }) => {
     const comparison = values?.length === 1 ? `${subject} ==` : subject;
     return !isNegated && SELECTS_ONE_HOST.test(comparison) && !/\b(?:or|if)\b/.test(subject);
+  });
+
+const IN_GROUP =
+  /^(?:inventory_hostname in \(?groups(?:\.get\(['"]|\.|\[['"])([\w-]+)(?![\w-]|.*\[[-:\d])|['"]([\w-]+)['"] in group_names$)/;
+
+/** A test for a group leaves as many hosts as a play for that group has. An exclusion leaves all the others. */
+const mayLeaveOneHost = (condition: string): boolean =>
+  claimsOf(condition).some(({ subject, isNegated }) => {
+    if (isNegated || !SELECTS_HOSTS.test(subject)) return false;
+    const groupOf = (test: string): string | undefined =>
+      IN_GROUP.exec(enclosed(test) ?? test)
+        ?.slice(1)
+        .find(Boolean);
+    return operandsOf(subject, 'or')
+      .map(groupOf)
+      .every((group) => group === undefined || membersByName(group) === 'first-control-plane');
   });
 
 interface Test {
@@ -81,18 +111,35 @@ function jumpIf(written: string, truth: boolean, label: number, test: Test): Par
 const endsInFailure = (parts: readonly Part[]): boolean =>
   parts.some((part) => part.kind === 'assignment' && part.name === STATUS && part.value === FAILURE);
 
+/** What a condition that skips tasks depends on. */
+interface Reason {
+  readonly source?: Source | 'choice';
+  /** It reads nothing that a task has learned from the cluster or from other hosts. */
+  readonly isOfHost?: boolean;
+}
+
+function reasonOf(condition: string, position: Position, at: FileSpan): Reason {
+  const looksFurther = (word: string): boolean =>
+    /^(?:lookup|query|q|hostvars)$/.test(word) || /^(?:cluster|cordon)$/.test(position.reading.sources.get(word) ?? '');
+  const source = isChoice(condition, position, at) ? 'choice' : sourceOf(condition, position);
+  return { source, isOfHost: !wordsOf(condition).some(looksFurther) };
+}
+
 /**
  * What a path gets that skips these parts for a reason that is not understood. The condition may say in other words that the work was
  * skipped too, or that the node is healthy.
  */
-export function insteadOf(parts: readonly Part[], { reading }: Position, at: FileSpan, source?: string): Part[] {
+export function insteadOf(parts: readonly Part[], { reading, nodes }: Position, at: FileSpan, { source, isOfHost }: Reason = {}): Part[] {
   const steps = stepsIn(parts);
   const site = { at: placeAt(at), host: undefined, canFail: false };
   const drain = steps.find(({ effect }) => effect === 'drain');
   if (drain && source === 'cordon') return [check('cordon', drain.node, site)];
   if (steps.some(cordons)) return [];
-  const uncordon = steps.find(({ effect }) => effect === 'uncordon' || (effect === 'unread' && reading.hasOptionalCordon));
+  const mayUncordon = (step: StepPart): boolean =>
+    step.effect === 'unread' && (reading.hasOptionalCordon || (step.node === undefined && mayUndo(step)));
+  const uncordon = steps.find((step) => step.effect === 'uncordon' || mayUncordon(step));
   if (uncordon && (reading.hasOptionalCordon || source !== 'host')) return [stepAt('unread', uncordon.node, at)];
+  if (endsInFailure(parts) && isOfHost && source !== 'choice') return [check('unknown', nodes.get(HOST), site)];
   const checks = endsInFailure(parts) ? source !== 'choice' : everyPart(parts).some(({ kind }) => kind === 'check' || kind === 'pause');
   const [node, other] = new Set(everyPart(parts).flatMap((part) => (part.kind === 'check' ? [part.node ?? '*'] : [])));
   return checks ? [check('unknown', node === '*' || other ? undefined : node, site)] : [];
@@ -111,18 +158,18 @@ export function guarded(
   if (open.length === 0) return read();
   const [skip, end] = [newLabel(position), newLabel(position)];
   // The conditions are evaluated before the tasks assign anything, and what replaces the tasks is known only afterwards.
-  const skipping: { source: string; body: Part[] }[] = [];
+  const skipping: { reason: Reason; body: Part[] }[] = [];
   function ifOpaque(condition: string): Part[] {
-    skipping.push({ source: isChoice(condition, position, at) ? 'choice' : sourceOf(condition, position), body: [] });
+    skipping.push({ reason: reasonOf(condition, position, at), body: [] });
     return [block(newLabel(position), skipping.at(-1)!.body)];
   }
   const tests = open.flatMap(([condition]) => jumpIf(textOf(condition), false, skip, { position, at, ifOpaque }));
   const parts = read();
   if (parts.length === 0) return otherwise;
-  for (const { source, body } of skipping) body.push(...insteadOf(parts, position, at, source));
+  for (const { reason, body } of skipping) body.push(...insteadOf(parts, position, at, reason));
   position.reading.hasOptionalCordon ||= stepsIn(parts).some(cordons);
   const texts = open.map(([condition]) => textOf(condition));
-  const limit = texts.some(selectsOneHost) ? 'one' : texts.some((text) => SELECTS_HOSTS.test(text)) && 'some';
+  const limit = texts.some(selectsOneHost) ? 'one' : texts.some(mayLeaveOneHost) && 'some';
   if (limit) limitHosts(parts, limit, position);
   return [block(end, [block(skip, [...tests, ...parts, jump(end)]), ...otherwise])];
 }

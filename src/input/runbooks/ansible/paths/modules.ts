@@ -6,6 +6,7 @@ import { detached } from '../../delays.js';
 import { consequenceOf } from '../../failures.js';
 import { leavesOf, namedNodes, onlyWaits } from '../../groups.js';
 import { check, partsOfStep, type Site } from '../../paths/effects.js';
+import { leavesCordon } from '../../paths/undo-words.js';
 import { placeAt } from '../../problems.js';
 import type { RunbookProblem, RunbookStep } from '../../runbook.js';
 import { isDetached, isDryRun, outcomeOf, recordNodeState } from '../action.js';
@@ -147,8 +148,17 @@ export function perform(call: Call, position: Position): Performed {
   const site: Site = { at: placeAt(at), host: call.node, mentioned, canFail: !isDetached(call) };
   const words = COMMAND_MODULES.has(task.module) ? '' : `${task.module} ${Object.keys(call.args()).join()}`;
   const finish = (parts: readonly Part[]): Performed => ({ parts: parts.map(withRefs(position, words)), outcome });
+  const isOnlyWork = (): boolean => leavesCordon(`${task.module} ${written}`, call.host === call.target.host && call.node !== undefined);
   const step = (effect: 'unknown' | 'unread' | 'change', node = mentioned ?? call.node): Part[] => [
-    { kind: 'step', effect, node, at: site.at, canFail: site.canFail, ...outcome.unknown },
+    {
+      kind: 'step',
+      effect,
+      node,
+      at: site.at,
+      canFail: site.canFail,
+      ...outcome.unknown,
+      leavesCordon: effect === 'unknown' && isOnlyWork(),
+    },
   ];
   const observing = (observes: Observation): Performed => finish([check(observes, mentioned, site)]);
 

@@ -1,5 +1,5 @@
 /** Reads a playbook with all its paths. Each play is read once, for a host that stands for all of its hosts. */
-import { assign, type Each, everyPart, type Part, type Procedure, type StepPart, stepsIn } from '../../../../model/procedure.js';
+import { assign, type Each, everyPart, mayUndo, type Part, type Procedure, type StepPart, stepsIn } from '../../../../model/procedure.js';
 import { showUnknown } from '../../../../source/shell.js';
 import { placeAt } from '../../problems.js';
 import type { FileSpan } from '../../runbook.js';
@@ -7,7 +7,7 @@ import { child, children, joinPath, type Located, spanOf } from '../documents.js
 import { modelOf } from '../galaxy/galaxy.js';
 import { membersByName } from '../group-names.js';
 import { isLocalhost, matchHosts } from '../inventory.js';
-import { render } from '../jinja/evaluate.js';
+import { isTemplate, render } from '../jinja/evaluate.js';
 import { containsUnknown, listOf, type Mapping, mappingOf, namesOf, textOf } from '../jinja/values.js';
 import { newBatch, openPlay } from '../play.js';
 import { mapPlays } from '../playbook.js';
@@ -18,7 +18,7 @@ import { dirName } from '../../../../source/paths.js';
 import { block, newLabel, type Play, type Position, type Reading, stepAt } from './reading.js';
 import { HOST, inventoryVariables } from './stand-ins.js';
 import { handlerParts, listParts, missingRole, roleParts } from './tasks.js';
-import { SKIPPED_STATUS, statusOf } from './values.js';
+import { SKIPPED_STATUS, statusOf, wordsOf } from './values.js';
 
 /** A failure that nothing handles ends the run. With several hosts in a batch, the others would go on without the failed one. */
 const RUN = 0;
@@ -48,12 +48,19 @@ function batchOf(serial: unknown): Each['atOnce'] {
   return sizes.every((size) => /^(?:0|-\d+|100%)$/.test(size) || size === OMIT) ? 'all' : 'some';
 }
 
-/** Whether a pattern is known to select several hosts, one host, or neither. */
-function countOf(pattern: unknown): 'several' | 'one' | undefined {
+/** The name of a host has a number or a domain. The vocabulary is our own. */
+const NAMES_ONE = /\d$|\.|(?:^|[_-])(?:node|host|hostname|name|target|canary|first|primary|new|single|one|none)$/i;
+const NAMES_SEVERAL = /(?:s|group|limit|pattern|list)$/i;
+
+/** Whether a pattern selects several hosts or one host. Undefined if the operator decides that, or if its name does not show it. */
+function countOf(pattern: unknown, written: string, { groups }: Reading): 'several' | 'one' | undefined {
   const text = textOf(pattern);
   if (/^[\w-]+\[-?\d+\]$/.test(text) || membersByName(text) === 'first-control-plane') return 'one';
-  if (containsUnknown(pattern)) return undefined;
-  return /[,:*]|s$|^all$/.test(text) || membersByName(text) ? 'several' : undefined;
+  if (groups.has(text)) return groups.get(text) ? 'several' : undefined;
+  const [variable] = isTemplate(written) ? wordsOf(written) : [];
+  if (containsUnknown(pattern)) return NAMES_SEVERAL.test(variable ?? '') && !/\[|first/.test(written) ? 'several' : undefined;
+  if (/[,:*]|s$|^all$/.test(text) || membersByName(text) || variable === 'ansible_limit') return 'several';
+  return NAMES_ONE.test(text) ? undefined : 'several';
 }
 
 const takesNode = ({ effect, looksDisruptive }: StepPart): boolean =>
@@ -68,12 +75,17 @@ const showsNode = (parts: readonly Part[]): boolean =>
       : part.kind === 'check' && part.observes === 'ready',
   );
 
+interface Selection {
+  readonly pattern: unknown;
+  readonly hosts: string[] | undefined;
+  readonly count: ReturnType<typeof countOf>;
+}
+
 /** `members` stands for a single host if nothing shows that the play has several. */
 function spreadOf(
   { limited, needsLimit, hasSerial }: Play,
   body: readonly Part[],
-  pattern: unknown,
-  hosts: string[] | undefined,
+  { pattern, hosts, count }: Selection,
   batch: Each['atOnce'],
 ): Pick<Each, 'members' | 'atOnce'> {
   const limits = stepsIn(body)
@@ -81,7 +93,6 @@ function spreadOf(
     .map((step) => limited.get(step));
   const single = [showUnknown(textOf(pattern))];
   const runsOnce = limits.length > 0 && limits.every((limit) => limit === 'one' || (limit === 'one-of-batch' && !hasSerial));
-  const count = hosts ? 'several' : countOf(pattern);
   if (runsOnce || count === 'one') return { members: hosts?.length === 1 ? hosts : single, atOnce: 'one' };
   if (!hasSerial && (needsLimit || !count)) return { members: single, atOnce: 'some' };
   const drainsBatch = stepsIn(body).some((step) => step.effect === 'drain' && !limited.has(step));
@@ -137,8 +148,10 @@ function playParts(run: Run, node: Located, imports: readonly Mapping[], reading
   if (showsNode(body) || namesOf(textOf(pattern).replaceAll(':', ',')).some((name) => membersByName(name))) reading.nodeLists.add(ref);
   const stop = stepsIn(body).find(stopsHost);
   // The hosts may be hypervisors or databases.
-  if (stop && !reading.nodeLists.has(ref)) return [{ ...stop, effect: 'unread', canFail: false }];
-  const spread = spreadOf(play, body, pattern, hosts, run.forks === 1 && !play.hasSerial ? 'some' : batchOf(serial));
+  if (stop && !reading.nodeLists.has(ref))
+    return [{ ...stop, effect: 'unread', canFail: false, leavesCordon: !stepsIn(body).some(mayUndo) }];
+  const count = hosts ? 'several' : countOf(pattern, textOf(fields['hosts']), reading);
+  const spread = spreadOf(play, body, { pattern, hosts, count }, run.forks === 1 && !play.hasSerial ? 'some' : batchOf(serial));
   return [block(exits.play, [{ kind: 'each', nodes: [ref], ...spread, body, at: placeAt(at) }]), { kind: 'join' }];
 }
 
@@ -149,6 +162,7 @@ export function procedureOfPlaybook(run: Run, playbook: Located): Procedure {
     sources: new Map(),
     flags: new Set(),
     nodeLists: new Set(),
+    groups: new Map(),
     labels: RUN,
     hasOptionalCordon: false,
   };

@@ -27,6 +27,8 @@ export interface Reading {
   readonly flags: Set<string>;
   /** The hosts of the plays that have shown them to be nodes. */
   readonly nodeLists: Set<NodeRef>;
+  /** The groups that tasks have made, and whether each may have several hosts. */
+  readonly groups: Map<string, boolean>;
   labels: number;
   /** A cordon has run under a condition, which later conditions may repeat in other words. */
   hasOptionalCordon: boolean;
@@ -78,7 +80,7 @@ export const block = (label: number, body: readonly Part[]): Part => ({ kind: 'b
 
 export const failing = ({ exits }: Position): Part[] => [assign(STATUS, FAILURE), jump(exits.failure)];
 
-export const stepAt = (effect: NodeEffect, node: NodeRef | undefined, at: FileSpan): Part => ({
+export const stepAt = (effect: NodeEffect, node: NodeRef | undefined, at: FileSpan): StepPart => ({
   kind: 'step',
   effect,
   node,

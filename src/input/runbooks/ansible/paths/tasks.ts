@@ -1,6 +1,7 @@
 /** Reads lists of tasks with all their paths: blocks, includes, roles and handlers. */
 import { assign, everyPart, type Part, STATUS, SUCCESS } from '../../../../model/procedure.js';
 import { hasUnknown } from '../../../../source/shell.js';
+import { leavesCordon } from '../../paths/undo-words.js';
 import type { FileSpan } from '../../runbook.js';
 import { callOf } from '../action.js';
 import { child, children, type Located, spanOf } from '../documents.js';
@@ -22,7 +23,6 @@ import { MAY_PROTECT } from './modules.js';
 import { block, failing, jump, limitHosts, newLabel, type Position, stepAt } from './reading.js';
 import { refOf, withNamedNodes } from './stand-ins.js';
 import { SKIPPED_STATUS, statusOf, withRevisions } from './values.js';
-import { placeAt } from '../../problems.js';
 
 const within = (position: Position, scope: TaskScope): Position => ({ ...position, scope });
 
@@ -102,7 +102,7 @@ export function missingRole(name: string, position: Position, at: FileSpan): Par
   const { node } = withNamedNodes(callOf({ task, scope, target, environment: environmentOf(scope, target, at) }), position);
   const ref = node === undefined ? undefined : refOf(position, node);
   if (MAY_PROTECT.test(name) || /k\ds|kube|rke|node|maint/i.test(name) || hasUnknown(name)) return [stepAt('unread', ref, at)];
-  return [{ kind: 'step', effect: 'unknown', node: ref, at: placeAt(at), canFail: false, looksDisruptive: DISRUPTIVE.test(name) }];
+  return [{ ...stepAt('unknown', ref, at), looksDisruptive: DISRUPTIVE.test(name), leavesCordon: leavesCordon(name, ref !== undefined) }];
 }
 
 function includedParts({ module, at }: Task, args: Mapping, position: Position): Part[] {
