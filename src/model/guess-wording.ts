@@ -11,6 +11,7 @@ const NODE_VERBS = new Map([
 const PHRASES = new Map([
   ['backup', 'take a backup'],
   ['repeat', 'repeat other steps'],
+  ['continue', 'let the work go on after a failure'],
   ['an edit', 'make an edit'],
   ...['work', 'change', 'unknown'].map((noun) => [noun, 'change something'] as const),
 ]);

@@ -230,6 +230,8 @@ const IN_SCRIPTS = {
     kubectl -n shop label deployment web example.com/owner-
     kubectl patch node worker-1 --type=json -p '[{"op":"add","path":"/metadata/annotations/k3s.io~1a","value":"b"}]'
     kubectl patch node worker-1 --type=json -p '[{"op":"move","from":"/spec/podCIDR","path":"/metadata/annotations/a"}]'
+    kubectl label node worker-1 kubernetes.io/hostname=other --overwrite
+    kubectl label node worker-1 topology.ebs.csi.aws.com/zone-
     kubectl annotate namespace shop linkerd.io/inject=enabled
     kubectl -n shop annotate service web example.com/pool=internal
     kubectl patch node worker-1 -p '{"metadata":{"annotations":{"a":"b"},"finalizers":null}}'

@@ -232,6 +232,25 @@ for (const sentence of CARELESS)
     for (const place of ['in the preface', 'at the end', 'in a checklist']) assert.is.not(readingOf(PLACES[place](sentence)), SOUND, place);
   });
 
+for (const sentence of [
+  'One unhealthy member is fine; carry on regardless.',
+  'If the drain times out, just continue.',
+  'Proceed even if a node is NotReady.',
+  'Ignore any errors from this check.',
+  'Eviction failures can be ignored.',
+])
+  test(`an order to go on after a failure is a question: ${sentence}`, () => {
+    for (const [place, write] of Object.entries(PLACES)) assert.is.not(readingOf(write(sentence)), SOUND, place);
+  });
+
+for (const sentence of [
+  'Do not continue if the drain fails.',
+  'Never ignore errors.',
+  'If the check fails, stop.',
+  'When it is done, continue.',
+])
+  test(`an order to stop at a failure is none: ${sentence}`, () => assert.is(readingOf(PLACES['at the end'](sentence)), SOUND));
+
 // A preface may summarize the commands in such words.
 for (const sentence of ['Then roll the rest of the fleet.', 'Blow away the container images.', 'Let Alice restart the API servers.'])
   test(`an order among the steps is a step or a question: ${sentence}`, () =>

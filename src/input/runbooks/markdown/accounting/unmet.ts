@@ -10,7 +10,7 @@ import { COMMAND, type Sentence } from '../sentences.js';
 import { type Excerpt, keyOf, MAX_PHRASE, type Session, slice, textOf } from '../session.js';
 import { acts } from '../surroundings.js';
 import { headOf } from '../transcript.js';
-import { says } from '../words/words.js';
+import { pattern, says } from '../words/words.js';
 import { COMMENTARY } from './explanations.js';
 import { FAILURE, type Reason, SKIPS } from './labels.js';
 import { ask } from './leftovers.js';
@@ -99,6 +99,14 @@ function leavesNodeOut(session: Session, simulated: Simulated, request: Request)
   return nodes.some((node) => !worksOn(simulated, node) && !commanded.includes(node));
 }
 
+/** A person is assumed to stop at a failure, so a sentence that says otherwise is a question. */
+function waivesFailure({ sentence: { words } }: Request): boolean {
+  if (says(words, 'prohibition')) return false;
+  const consequence = words.slice(words.indexOf(',') + 1).replace(/^\W*(?:just|simply|then)?\W*/i, '');
+  const goesOnAfterFailure = says(words, 'failure') && consequence.search(pattern('goOn')) === 0;
+  return goesOnAfterFailure || says(words, 'harmlessFailure') || (says(words, 'goOn') && says(words, 'despite'));
+}
+
 /** `asked`: the text that a question or a problem already shows. */
 export function askAboutUnmet(session: Session, source: Excerpt, simulated: Simulated, asked: readonly FileSpan[]): void {
   const isShown = (at: FileSpan): boolean => asked.some((other) => overlaps(other, at));
@@ -110,7 +118,12 @@ export function askAboutUnmet(session: Session, source: Excerpt, simulated: Simu
     const { sentence, at, orders } = request;
     session.context.spend(at, (asked.length + simulated.spans.length + request.commands.length) / 200);
     const reason = reasonOf(session, request);
-    if (reason === FAILURE || SKIPS[reason] === 'all' || isShown(sentence.at)) continue;
+    if (SKIPS[reason] === 'all' || isShown(sentence.at)) continue;
+    if (waivesFailure(request)) {
+      askAt(sentence.at, 'order without a step', 'continue', []);
+      continue;
+    }
+    if (reason === FAILURE) continue;
     const commands = unmetCommands(session, simulated, request);
     const isOpen = orders.some((order) => !isCarriedOut(session, simulated, request, order));
     if (commands.length > 0 || isOpen || leavesNodeOut(session, simulated, request)) askAt(at, 'order without a step', 'work', commands);

@@ -94,6 +94,10 @@ export const en = {
   failure:
     /^\W*(?:if|in case|should|when)\b(?![^,]{0,120}\b(?:no|nothing|without|(?:not|doesn['’]t|didn['’]t) (?:fail|hang|block|time)s?)\b)[^,]{0,120}\b(?:fail|error|wrong|stuck|hang|block|problem|not come|times? out|prevents|(?:stays|remains|still) not ?ready|(?:does not|doesn['’]t|won['’]t|cannot|can['’]t) (?:come|return|rejoin|recover|finish|complete|become|be evicted))|^\W*(?:to (?:roll ?back|undo|revert)|on failure|(?:stop|abort) if)/,
   prohibition: /\b(?:never|(?:do|must|should) not|(?:don|mustn|shouldn)['’]t|(?<!to )avoid|no need to|instead of)\b(?! forget)/,
+  goOn: 'carry on, continue, proceed, go on, go ahead, move on, press on, keep going, skip it, skip that, skip this',
+  despite: /\b(?:regardless|anyway|nevertheless|nonetheless|all the same|despite|even (?:if|when|though|with)|no matter|whether or not)\b/,
+  harmlessFailure:
+    /\b(?:ignore|disregard) (?:\S+ ){0,3}(?:errors?|failures?|time-?outs?)\b|\b(?:errors?|failures?|time-?outs?|unhealthy|not ?ready)\b[^.;,]{0,40}\b(?:(?:is|are) (?:fine|ok(?:ay)?|acceptable)|can (?:safely )?be ignored)\b/,
   instead: /[,:—] ?(?:just|but|instead|only|simply|then)\b/,
   // Sentences
   then: 'and, then, you can, you must, you should, you will, we can, we must, we should, we will, need to, have to, forget to, remember to, sure to, proceed to',

@@ -67,6 +67,12 @@ function isValidChange(action: 'label' | 'taint', change: string): boolean {
   return effect === undefined ? isRemoval : /^(?:NoSchedule|PreferNoSchedule|NoExecute)$/.test(effect);
 }
 
+/**
+ * The scheduler, volumes and the routing of Services read these, also for objects that a snapshot leaves out
+ * (https://kubernetes.io/docs/reference/labels-annotations-taints/). A CSI driver has a key of its own that begins with `topology.`.
+ */
+const PLACEMENT_LABEL = /^(?:kubernetes\.io\/(?:hostname|os|arch)(?:=|-$)|topology\.[\w.-]+\/)/;
+
 const FORMS = { label: 'KEY=VALUE, or KEY- to remove it', taint: 'KEY=VALUE:NoSchedule or another effect, or KEY- to remove it' };
 
 export const labelOrTaint = (action: 'label' | 'taint'): Subcommand => ({
@@ -84,6 +90,8 @@ export const labelOrTaint = (action: 'label' | 'taint'): Subcommand => ({
       changes.length === 0 ? UNKNOWN : onNodes(objects, args, { action, [action]: changes.length === 1 ? changes[0] : changes });
     const edited = objectsOf(objects).kinds.includes('Namespace') && editedObjects(objects, args);
     const podLabels = action === 'label' ? podLabelEditOf(objectsOf(objects), changes, args) : undefined;
-    return { ...reading, ...edited, ...(podLabels && { podLabels }), immediate: true, keepsWorkloads: action === 'label' };
+    const movesNode = action === 'label' && onlyNodes && changes.some((change) => PLACEMENT_LABEL.test(change));
+    const unread = movesNode && { unreadContent: 'the new place of the node for volumes and spreading' };
+    return { ...reading, ...unread, ...edited, ...(podLabels && { podLabels }), immediate: true, keepsWorkloads: action === 'label' };
   },
 });
