@@ -18,6 +18,25 @@ const [EARLY, LEFT] = ['plan/uncordoned-too-early', 'plan/not-undone'];
 
 const cycle = (...lines: string[]) => section('Maintenance', ...lines);
 
+const ROW = 'kubectl get node worker-7 --no-headers';
+const VERSION = "kubectl get node worker-7 -o jsonpath='{.status.nodeInfo.kubeletVersion}'";
+const waiting = (...lines: string[]) => APPLY + cycle(DRAIN, KUBELET, ...lines, UNCORDON);
+const restarts = (wait: string) =>
+  cycle(
+    'set -e',
+    'for n in worker-7 worker-8; do',
+    drain('$n'),
+    'ssh $n sudo apt-get install -y kubelet',
+    'ssh $n sudo systemctl restart kubelet',
+    wait,
+    'kubectl uncordon $n',
+    'done',
+  );
+const K3S = "ssh cp-1 'curl -sfL https://get.k3s.io | sudo INSTALL_K3S_SKIP_START=true sh -s - server'";
+const release = (...verbs: string[]) =>
+  cycle(drain('cp-1'), K3S, ...verbs.map((verb) => `ssh cp-1 sudo systemctl ${verb} k3s`), 'kubectl uncordon cp-1');
+const INVALID = 'plan/invalid-command';
+
 const CASES: Record<string, [text: string, rules: string[]]> = {
   'a placeholder elsewhere does not move the work of a named node': [
     cycle(DRAIN, REBOOT, UNCORDON) + cycle(drain('worker-8'), REBOOT, 'kubectl uncordon worker-8') + ANY_NODE,
@@ -34,6 +53,18 @@ const CASES: Record<string, [text: string, rules: string[]]> = {
   'the installation before a join is no maintenance': [cycle(DRAIN, REBOOT, UNCORDON) + JOIN, []],
   'a join does not hide an early uncordon': [cycle(DRAIN, UNCORDON, REBOOT) + JOIN, [EARLY]],
   'nor does it in an upgrade': [APPLY + cycle(DRAIN, UNCORDON, KUBELET) + JOIN, [EARLY]],
+  'a loop that filters an old row never ends': [
+    waiting(`row=$(${ROW})`, 'until echo "$row" | grep -q v1.34.2; do sleep 5; done'),
+    [INVALID],
+  ],
+  'nor does one that compares an old value': [waiting(`v=$(${VERSION})`, 'while [[ $v != v1.34.2 ]]; do sleep 5; done'), [INVALID]],
+  'a loop may read its value in its body': [waiting(`v=$(${VERSION})`, `while [[ $v != v1.34.2 ]]; do sleep 5; v=$(${VERSION}); done`), []],
+  'or in its test': [waiting('want=v1.34.2', ROW, `until [ "$(${VERSION})" = "$want" ]; do sleep 5; done`), []],
+  'a loop may wait for a file': [waiting(ROW, 'lock=/tmp/lock', 'while [ -e "$lock" ]; do sleep 5; done'), []],
+  'nobody watches the nodes of a shell loop': [restarts('kubectl wait --for=condition=Ready node/$n'), ['plan/wrong-wait']],
+  'a start does not load a release': [release('enable --now'), [INVALID]],
+  'a start after a stop does': [release('stop', 'start'), []],
+  'and so does a later restart': [release('enable --now', 'restart'), []],
 };
 
 for (const [title, [text, rules]] of Object.entries(CASES))

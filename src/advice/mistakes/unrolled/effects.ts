@@ -7,7 +7,7 @@ import { hasTrait } from '../../../model/actions.js';
 import { callsOf, declaresStop } from '../../../model/effects.js';
 import { pollsApi } from '../../../model/gate-command.js';
 import { findNode } from '../../../model/inventory.js';
-import { placeOf } from '../../../model/place.js';
+import { placeOf, samePlace } from '../../../model/place.js';
 import type { ActionStep, Gate } from '../../../model/plan.js';
 import type { NodeEffect, Observation, Part, StepPart } from '../../../model/procedure.js';
 import type { StepDraft } from '../../../model/step-document.js';
@@ -29,8 +29,12 @@ export function checksItself({ inventory, work: { step } }: Visit): boolean {
 
 export const mayBreakNode = (step: ActionStep): boolean => hasTrait(step.action, 'bootsHost') || upgradesKubelet(step);
 
-/** A person sees a node that does not return, and the steps of a YAML plan end when their node has. */
-const isUnattended = (visit: Visit): boolean => visit.plan.outline !== undefined && !visit.plan.isProse && !checksItself(visit);
+/** A person sees a node that does not return, except inside a loop of the shell. The steps of a YAML plan end when their node has. */
+function isUnattended(visit: Visit): boolean {
+  const { outline, isProse } = visit.plan;
+  const isInLoop = outline?.loops.some(({ steps }) => steps.some((at) => samePlace(at, visit.work.step.at)));
+  return outline !== undefined && (!isProse || isInLoop === true) && !checksItself(visit);
+}
 
 /** Undefined if the readers' table has the effects. They know less about a step than the simulation does. */
 function resolvedEffects({ step, nodes }: Turn): NodeEffect[] | undefined {

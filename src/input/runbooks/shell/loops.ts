@@ -14,6 +14,7 @@ import { lastsUntilTimeLimit } from './time-limits.js';
 import { watchesJob } from './waiting.js';
 import { inputOf } from './streams.js';
 import { checkRetries } from './failures/retries.js';
+import { reportStaleLoop } from './stale-loops.js';
 
 /** `failure` is that of the state before the loop. */
 function leave(state: State, failure: State['failure']): Status {
@@ -127,6 +128,7 @@ export function runLoop(state: State, node: LoopNode): Status {
   const { failure, iteration } = state;
   const loop = loopOf(state, node);
   if (node.type === 'While' && watchesJob(state, node)) return 0;
+  reportStaleLoop(state, loop);
   const before = loop.mayRetry || loop.isOverUnknown ? new Map(state.variables) : undefined;
   const { length } = state.steps;
   if (loop.mayPoll && runAsGate(state, loop)) {

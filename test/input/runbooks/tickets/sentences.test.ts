@@ -243,6 +243,26 @@ for (const sentence of [
     for (const [place, write] of Object.entries(PLACES)) assert.is.not(readingOf(write(sentence)), SOUND, place);
   });
 
+const aboveDrain = (sentence) => readingOf(`# Plan\n\n## Drain\n\n${sentence}\n\n${DRAIN}\n## Work\n\n${WORK}\n${UNCORDON}`);
+
+for (const sentence of [
+  'Skip this step if the window is short.',
+  'This command is optional.',
+  'On a small node, the drain can be skipped.',
+])
+  test(`permission to skip a drain is a question: ${sentence}`, () => assert.is.not(aboveDrain(sentence), SOUND));
+
+test('a step that must not be skipped is no question', () => assert.is(aboveDrain('Do not skip this step.'), SOUND));
+
+test('a precondition above a drain is only a check', () =>
+  assert.is(
+    aboveDrain('Confirm that all workers and all servers are healthy before you run this:').replace(/^gate \S+ node-ready; /, ''),
+    SOUND,
+  ));
+
+test('a listing may be skipped', () =>
+  assert.is(readingOf(`# Plan\n\n## Look\n\nThis step is optional.\n\n${CHECK}\n## Work\n\n${DRAIN}\n${WORK}\n${UNCORDON}`), SOUND));
+
 for (const sentence of [
   'Do not continue if the drain fails.',
   'Never ignore errors.',

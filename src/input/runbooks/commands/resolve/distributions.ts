@@ -5,13 +5,14 @@ import { NO_TIME } from '../../../../model/duration.js';
 import { callsOf, type CommandEffects, type Install } from '../../../../model/effects.js';
 import { findNode, type Inventory, isControlPlane } from '../../../../model/inventory.js';
 import { type Place, placeOf } from '../../../../model/place.js';
-import type { ActionStep, Caveat, NodeTarget, Plan } from '../../../../model/plan.js';
+import { type ActionStep, actionsOf, type Caveat, type NodeTarget, type Plan } from '../../../../model/plan.js';
 import { targetMatchesNode } from '../../../../model/targets.js';
 import { hostStepOf } from '../idioms.js';
 import { significantCalls } from '../parse.js';
 import { soleEffect } from '../run-step.js';
 import { differsInMinor } from '../versions.js';
 import { hostsOf, inferredEffects, rewriteActions, simulatedAs, withCaveat } from './rewrite.js';
+import { hasTrait } from '../../../../model/actions.js';
 
 /** Undefined if a command installs neither k3s nor RKE2, or does more than that. */
 export function installOf({ calls, flow }: CommandEffects): Install | undefined {
@@ -53,6 +54,19 @@ function serverOnAgentCaveats(inventory: Inventory, target: NodeTarget): Caveat[
     message: `if the cluster has workers: ${caveat.message}`,
     isDestructive: true,
   }));
+}
+
+/** Whether a plan drains, and then only starts a service that it has not stopped. For a script or a playbook, the checker finds that. */
+function loadsNothing({ steps, procedure }: Plan, step: ActionStep): boolean {
+  if (procedure || step.operation !== 'start') return false;
+  const actions = actionsOf(steps);
+  const isDrained = actions.slice(0, actions.indexOf(step)).some(({ action }) => action === 'drain');
+  const mayEndService = (other: ActionStep): boolean =>
+    hasTrait(other.action, 'bootsHost') ||
+    other.action === 'shutdown' ||
+    (other.action === 'restart' && other.operation !== 'start') ||
+    callsOf(other).some(({ effect }) => ['kill-all', 'uninstall-node', 'unknown'].includes(effect.kind));
+  return isDrained && !actions.some(mayEndService);
 }
 
 interface Installed {
@@ -115,7 +129,8 @@ export function withDistributions(plan: Plan, inventory: Inventory): Plan {
     const started = runsOn === undefined ? undefined : take(target);
     if (!started) return undefined;
     if (isNew(target)) return [join(step, target!, runsOn === 'agents' ? 'worker' : 'control-plane', started)];
-    return [{ ...asUpgrade(step, started), onlyRestarts: true }];
+    const upgrade = asUpgrade(loadsNothing(plan, step) ? withCaveat(step, LOADS_NOTHING) : step, started);
+    return [{ ...upgrade, onlyRestarts: true }];
   });
 }
 
@@ -138,6 +153,14 @@ const FOUNDS_CLUSTER: Caveat = {
   isMistake: true,
   message: 'a server without data that starts with --cluster-init founds a new cluster, and never joins this one',
   advice: 'replace --cluster-init by --server with the URL of a running server',
+};
+
+const LOADS_NOTHING: Caveat = {
+  key: 'start of a running service',
+  severity: 'warning',
+  isMistake: true,
+  message: 'a start does nothing to a service that runs, so nothing loads the release that was installed',
+  advice: 'restart the service',
 };
 
 const joinsWithVersion = (version: string): Caveat => ({

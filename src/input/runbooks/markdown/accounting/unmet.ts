@@ -107,6 +107,13 @@ function waivesFailure({ sentence: { words } }: Request): boolean {
   return goesOnAfterFailure || says(words, 'harmlessFailure') || (says(words, 'goOn') && says(words, 'despite'));
 }
 
+const PROTECTION = /\b(?:drain|(?:un)?cordon|wait|until|rollout status|health|readyz)/i;
+
+/** Every step is simulated, so a sentence that lets the reader skip one that protects the cluster is a question. */
+function waivesProtection({ sentence: { words }, commands }: Request): boolean {
+  return says(words, 'optionalStep') && !says(words, 'prohibition') && PROTECTION.test(`${words} ${textOf(commands)}`);
+}
+
 /** `asked`: the text that a question or a problem already shows. */
 export function askAboutUnmet(session: Session, source: Excerpt, simulated: Simulated, asked: readonly FileSpan[]): void {
   const isShown = (at: FileSpan): boolean => asked.some((other) => overlaps(other, at));
@@ -121,6 +128,10 @@ export function askAboutUnmet(session: Session, source: Excerpt, simulated: Simu
     if (SKIPS[reason] === 'all' || isShown(sentence.at)) continue;
     if (waivesFailure(request)) {
       askAt(sentence.at, 'order without a step', 'continue', []);
+      continue;
+    }
+    if (waivesProtection(request)) {
+      askAt(sentence.at, 'order without a step', 'skip', []);
       continue;
     }
     if (reason === FAILURE) continue;

@@ -99,7 +99,8 @@ function orderIn(clause: string, inventory: Inventory, position: Position): stri
 function isAside(clause: string, inventory: Inventory): boolean {
   if (ONLY_LOOKS.test(clause) || SAYS_WHEN.test(clause) || says(clause, 'past') || /^if (?:not|so)$/i.test(clause)) return true;
   if (hasFormOfOrder(clause, inventory, { earlier: '' }) && !STATE.test(clause)) return says(clause, 'paperwork');
-  const isAboutWork = says(clause, 'changing', 'following', 'step') || /^(?:this|these|it)\b|\bcommands?\b|\bdone\b/i.test(clause);
+  const main = STATE.test(clause) ? clause.replace(/ before (?:you |we )?\w+(?: (?:this|these|it))?$/i, '') : clause;
+  const isAboutWork = says(main, 'changing', 'following', 'step') || /^(?:this|these|it)\b|\bcommands?\b|\bdone\b/i.test(main);
   return (isStatement(clause) || STATE.test(clause)) && !isAboutWork;
 }
 
