@@ -1,14 +1,21 @@
 # Public procedures in which mistakes are planted. docs/development/mutants.md describes how they were chosen.
 # Do not open the files of the frozen half, and do not lint one of them on its own.
 development:
+  - { repository: 0xhalil/cka-simulator, commit: e286e21e2dd83c66f8f160fdd3e6afbe98af98c3, format: shell, path: simulator/questions/upgrade-worker/solve.sh }
   - { repository: 47aamir/version-upgrade-kubeadm, commit: 91114be730ed8a2805d7bc0c55e8dbef61e42ddb, format: markdown, path: README.md }
   - { repository: 540106834/k8s-cluster-admin, commit: 7b7e3c86ee6fba7e4042a251f8bbbf337566b37b, format: markdown, path: 01-cluster-lifecycle/05-cluster-upgrade/02-kubernetes-major-upgrade.md }
   - { repository: Achref-LOUSSAIEF/k8s-ha-lab, commit: 57bb82869520945dc469b05d7f35ee16f602b9e6, format: ansible, path: ansible/upgrade-cluster.yml }
   - { repository: AdhamAyad/k8s-infra-automation, commit: 628a4d45b99435780eb5976d6c536d74788f795b, format: ansible, path: upgrade-cluster.yaml }
+  - { repository: Annie868/kubernetes-from-ground-up, commit: ab6c46a9ac987f54a1cba75c24c986274452ec9c, format: markdown, path: 03_node-maintenance.md }
   - { repository: AnouarMohamed/k3s-homelab, commit: 0c3b2fce9e1ebe68c147f34189681da0c62bde30, format: ansible, path: infra/ansible/upgrade.yaml }
   - { repository: Apocrathia/homelab, commit: 7a6e9fbeaa7dd9c61f6fdeb5ad675c177db68716, format: shell, path: scripts/rolling-reboot.sh }
   - { repository: Arbuzov/home-k8s-ansible, commit: 52a23fd28883c13601450bcd0b29b26334a79efb, format: ansible, path: playbooks/update-worker-version.yml }
   - { repository: ArsMen1/k8s-lab-notes, commit: 94b745d21b3f3d5c412763cf84d4382c6687f0a6, format: markdown, path: Theory/07-cluster-operations/cluster-upgrade.md }
+  - { repository: AyeChanHtunNaing/CKA-learning, commit: fc7736da5b82377db20dcd65249a921717dea0ac, format: markdown, path: Cluster-Maintenance/README.md }
+  - { repository: Ayush-Gala/k8s-experiments, commit: 601259521c0df8f63f883a4b2924085e0713784c, format: shell, path: scripts/simulate-node-failure.sh }
+  - { repository: Beastlex/kubeadm-upg, commit: 5b775af92061e17fb73658ab92018dc38c6341ec, format: ansible, path: upgrade_1_19-1_20.yml }
+  - { repository: Belorq/Ansible-kubernetes, commit: 0fa6ecddab63578fafde9222f69253269df81b98, format: ansible, path: upgrade.yml }
+  - { repository: BokunL/kubernetes, commit: b4e26431800539b7cbb4f98627583e8aff3b468f, format: markdown, path: upgrade_cluster.md }
   - { repository: ChetanThapliyal/Project-Aether, commit: 6db6034bb89243f56450a18e6b9cb6fa198f5ce9, format: ansible, path: infrastructure/ansible/playbooks/k3s-upgrade.yml }
   - { repository: Constantin07/test, commit: 3a6387575d35b76152d08561cb94879de2762b18, format: ansible, path: ansible/k8s-upgrade.yaml }
   - { repository: Daniel-Vaz/KaaS-Demo, commit: e73990aa9c97d398eac378f34983daec955b76bb, format: ansible, path: ansible/playbooks/upgrade.yml }
@@ -17,24 +24,39 @@ development:
   - { repository: EMC-Underground/kubernetes_powerprotect, commit: c06e809de7e8c75185e93af7210b96ca8cd573de, format: shell, path: bin/prereq.sh }
   - { repository: EwennAnsquer/smb-111, commit: b5399264b2a81ba232ea55b88daf9d9615a7b72f, format: ansible, path: ansible/maintenance.yml }
   - { repository: FruitieX/homelab, commit: c0fe704ae26d82ee060276cc01b97b3b36964ed5, format: shell, path: scripts/node-maintenance.sh }
+  - { repository: GestaltCaius/cka, commit: f2578afecc8e73e1762d6f6d9da60644b0cf1bce, format: markdown, path: course/upgrade_cluster.md }
+  - { repository: GlueOps/GlueKube, commit: 80425a83c6b914250ed7e9fb6bc76b08458dd749, format: ansible, path: ansible/playbooks/upgrade-cluster.yaml }
   - { repository: HenriqueAX/ansible-k8s-update, commit: a7cb54689f51b8fe6704ac433ae270afd1dbd365, format: ansible, path: playbook.yml }
+  - { repository: IrrelevantElephant/homelab, commit: 222aa7be4317061326a8983b8124bd4d63c8956b, format: shell, path: scripts/upgrade-node.sh }
   - { repository: IvanGDR/Upgrade-K8s-Cluster-using-kubeadm, commit: 081c6f356315a37df66be811c2cc2d588a79b664, format: markdown, path: README.md }
+  - { repository: J33r0/projet-cloud-virt, commit: 2063c7b3657d13aa5ec29010d9823a3b97b472cc, format: ansible, path: ansible/playbooks/upgrade-k3s.yaml }
   - { repository: JacobBanghart/k8s-homelab, commit: 228ae376bdac009846e6b831de7d89e197d69bb2, format: markdown, path: docs/runbook.md }
   - { repository: JonathanSchledt/cka-notes, commit: 93f0b2380a952a84f2a3046f7d4186fb4e60968e, format: markdown, path: 05_Cluster_Maintenance/ClusterUpgrade.md }
+  - { repository: Kelyunice/kubernetes-installation-kubeadm, commit: 0d1926a15c5f37e23def8a59021fcc5d61c1ca68, format: shell, path: kubeadm_upgrade_master.sh }
+  - { repository: KptnKMan/rak8s, commit: 4173c8dd343456262b000ab778f955084571f82d, format: ansible, path: cluster_upgrade.yml }
   - { repository: KyungBin7/k8s_upgrade_ansible, commit: 9ed363ff274dccc5b8b167d2e6db3e9715c25653, format: ansible, path: playbook.yml }
   - { repository: LikhithST/CKA-Notes, commit: ade7522574ee5fe423c6634c5c7f0bd7395fc495, format: markdown, path: cluster-maintainance/03-cluster-upgrade-introduction.md }
   - { repository: MWest2020/homelab, commit: 0daf93a49b9b70dd25a9bff5a97264dcf171a62d, format: ansible, path: ansible/playbooks/node-update.yml }
   - { repository: MnrGreg/ansible-kubernetes-kubeadm-ha, commit: df0f191580421ea1d4e1c3d70011fbd95f55a80a, format: ansible, path: playbooks/kubeadm-upgrade-workers.yaml }
+  - { repository: Muthukumar-Subramaniam/k8s-learning-path, commit: b89163410692c627ba8cb930ee1d403020e5fa8f, format: shell, path: k8s-workshop/k8s-cluster-upgrade.sh }
+  - { repository: MyeoungDev/cka-certification, commit: 95ffdb4d08f2039793245aba1baa819afab24b9e, format: markdown, path: "section6/Lecture144 - Cluster Upgrade Process.md" }
+  - { repository: Nathan-lea/k3s-ops, commit: 96505a79b121808c8598c951e96ac9ba6ec3906c, format: markdown, path: docs/k3s-cross-minor-1.30-1.31-runbook.md }
+  - { repository: NeotericTechnologies/ansible-k3s-cluster, commit: c9f5611f167dada0f308f0d05e9d9e375bfad502, format: ansible, path: ansible/playbooks/site.yml }
   - { repository: NikolajHansen/raspberry-pi-k3s-cluster, commit: 48d095d63390f2403d948d8b63d287f50a3cd5aa, format: ansible, path: ansible/playbooks/os-upgrade.yml }
   - { repository: NileshGule/cka-prep, commit: b46c017110aa1101c75331e31eac1211d888830e, format: markdown, path: node-maintenace/node-maintenance.md }
   - { repository: OPS-NC/Vagrant-kubeadm, commit: b1e7fccb677a35401a6cb143300ab0e7deb5d1ff, format: markdown, path: kubeadm/UPGRADE.md }
   - { repository: OpiNOC/Fun-Kube, commit: 3ae598c0558ef9a47512c62caa4d2170ff272f19, format: ansible, path: ansible/playbooks/upgrade.yml }
+  - { repository: Pheonix-Hotel-Reservation/pheonix-booking-infra-repo, commit: b61774224eb98faebe0af54aa47919359ec6e050, format: ansible, path: ansible/upgrade-k8s-to-1.34.yml }
   - { repository: RezaBabapour/kube-ansible, commit: 212adf491af96de9ee1fe789c7997f689fc38795, format: ansible, path: deploy-cluster.yml }
   - { repository: Rizkirahadiaan/gatezero-platform, commit: 31c168f1ce6989949bd2515ca2181b72938a7c32, format: markdown, path: docs/runbooks/node-upgrade.md }
+  - { repository: Seiya-Nakagawa/infra-oci, commit: 6dfd427ebaba86d8300285eb0f67f1efcb172eaf, format: shell, path: ansible/roles/kubernetes/files/k8s-patch-upgrade.sh }
+  - { repository: SuchanMadhikarmi/kubernetes-zero-to-production, commit: aaef2c839380b3b6a9ac52564bc1b9c84992c4ba, format: markdown, path: labs/lab-37-cluster-upgrades-and-maintenance.md }
   - { repository: TaekyuKo/oci-k8s-production, commit: 6b45dad369e385017bbedb3b3158678a2e4efd33, format: ansible, path: ansible/playbooks/upgrade.yml }
   - { repository: ThanHtutPC/CKA-preparation, commit: 36808408105558fd216e76d2ae22dc91ffa0e445, format: markdown, path: study-materials/01-cluster-architecture-installation-configuration/labs/lab-01-ubuntu-kubeadm-cluster.md }
   - { repository: TheGrimmChester/home-cluster, commit: 687a53bd592e59715829f5d89fb496cb3015e897, format: ansible, path: ansible/playbooks/cluster-update-rollout.yaml }
+  - { repository: TomJennyDev/cka-labs, commit: b3e28426eac150dbd53167b5d3091f9cae28ad53, format: markdown, path: labs/30-kubeadm-upgrade/SOLUTION.md }
   - { repository: TranChucThien/ansible-k8s-setup, commit: a500ba2225a10bbca8d50a8a045e7eaa57e98836, format: ansible, path: role-based/project-k8s-multi-master-haproxy-keepalived-v2/playbooks/22-upgrade-complete.yml }
+  - { repository: TusharSariya/aws-account-infra, commit: fe2d9a1299aa416d817339b9d4850839bb5d7c86, format: ansible, path: ansible/playbooks/maintenance.yml }
   - { repository: UnconventionalMindset/k8s-templates, commit: de06b3f264f600874f04ab5844aae4b7965e9407, format: markdown, path: docs/kairos-upgrade-plan.md }
   - { repository: Vincgllmt/WorldOfCode, commit: 3844f70247180b2302051c53ed272cfa76a96962, format: ansible, path: ansible/playbooks/upgrade-cluster.yml }
   - { repository: XIIISins/homelab, commit: 3fe7d5b6d494fc4997fb899961d1f9e1c1342878, format: ansible, path: ansible/playbooks/proxmox-host-patching.yml }
@@ -42,75 +64,120 @@ development:
   - { repository: a-farsi/upgrade-k8s-nodes, commit: 2d9eb943371ce6d7b6361570747255d6060d3ea6, format: markdown, path: kubernetes-upgrade-guide.md }
   - { repository: aaliboyev/fully-automated-k8s-cluster, commit: e741bed1496155eefa0e964326c7a29f0f7105c0, format: ansible, path: ansible/playbooks/update-kernel.yml }
   - { repository: aanan27/certified-k8s-admin, commit: 8dfb0501ec22f2cc770eef71287b89863ee1e586, format: markdown, path: cluster-maintenance.md }
+  - { repository: aditya109/journey-CKA, commit: f0f8962b8aaaae9596e01722ad8de0eca2d86b03, format: markdown, path: "Cluster Maintenance/README.md" }
   - { repository: aganesan94/cka, commit: 1ac012d2c358bbd045ade428767fdad14c5898a2, format: markdown, path: other-crap/pre-requisites/certified-kubernetes-administrator-course-master/docs/06-Cluster-Maintenance/06-Practice-Test-Cluster-Upgrade-Process.md }
   - { repository: alekpopovic/ansible-k8s-baremetal, commit: 5fe66368c7557f8e06a9538ad3a33857631c97a7, format: markdown, path: docs/upgrade.md }
   - { repository: alfiemellor/homelab, commit: e417d2b8af688668593239f672bbc2bb74f5112d, format: ansible, path: ansible/playbooks/k3s-upgrade.yaml }
   - { repository: alijahnas/CKA-practice-exercises, commit: bba591cf18177fe7483726d09674f6be538b9790, format: markdown, path: cluster-architecture-installation-configuration.md }
   - { repository: alt-cloud/podsec, commit: 8fa9e5c40177cd25d3ad9682845f9d778bf86532, format: shell, path: podsec-k8s-upgrade/bin/podsec-k8s-upgrade-kuber.sh }
+  - { repository: andrelair-platform/minicloud-ansible, commit: deab1aff519d9fb07c164a9ca6958f47f73026f9, format: ansible, path: playbooks/cilium-migration.yml }
+  - { repository: anfedimo/anfedimo-cka, commit: eee627820308617ee27e022166c581944fda3dbb, format: markdown, path: upgrade-kubernetes.md }
+  - { repository: anooptechie/kubeadm-ha-lab, commit: c0e3afa010d17f3b107e4feb0839993e1df6463e, format: ansible, path: ansible/upgrade.yml }
+  - { repository: anouarharrou/The-Ultimate-CKA-Guide, commit: e1b16ccefc977372cdebd3c2a2e02afb5f8ee21d, format: markdown, path: "My Note/Kubernetes Cluster Upgrade Guide Via Kubeadm.md" }
+  - { repository: arigsela/kubernetes, commit: 856afde0df8759f0ca7647c40d387889e58e35f0, format: ansible, path: ansible/playbooks/patch.yml }
   - { repository: arx666x/homelab-infrastructure, commit: dbc9cf11df10290c042659c911bfd7a61ebbc46b, format: ansible, path: ansible/playbooks/enable-graceful-node-shutdown.yml }
   - { repository: bastiangrotehamburg-creator/ansible, commit: e8606378121596b52905118f5776080253821c4c, format: ansible, path: playbooks/kubernetes_update.yml }
   - { repository: beardedlearza/Home-lab-public-version-, commit: c4cd30cf38946e4cff6864f34196e1c24558830c, format: ansible, path: ansible/k8s-upgrade.yml }
   - { repository: blbecker/homelab, commit: a1fe5e86a2fc6e3b8364a7716d9163f0b077e025, format: ansible, path: ansible/playbooks/update-and-reboot.yml }
+  - { repository: bluehatlab/AAP-Kubernetes, commit: ffc385b5fa96cf376b84f83da7ab2d4ed78ea2a4, format: ansible, path: playbooks/main.yml }
   - { repository: boxp/arch, commit: 9ff98823c427f68a76a91f02b5fa7d6bf5791d48, format: ansible, path: ansible/playbooks/upgrade-k8s.yml }
   - { repository: bxker/homelab, commit: 8f9a4c9a6ffb195751cb714410747d2a7ddd8e59, format: ansible, path: ansible/playbooks/k3s-upgrade.yml }
   - { repository: caseythecoder90/k8s-cluster-hetzner, commit: 29be5fad7fd4861432890ddae17239eed81c1e23, format: markdown, path: docs/runbook.md }
+  - { repository: cedadev/k8s-ansible, commit: baf6bdfb4b0ecc3601df9efd574c89e847f5c254, format: ansible, path: cluster_configure.yml }
   - { repository: cheewaio/proxmox-ha-kubernetes, commit: 5fa3c8aa9c2fb9a27805e1fd30d9a61178676ce6, format: ansible, path: ansible/playbooks/upgrade-cluster.yml }
   - { repository: chrisophus/ansible-k8s-homelab, commit: b1c49d8967abcd324594737bfea2a70bfb97ff6e, format: ansible, path: upgrade.yml }
   - { repository: chxmxii/kubegoros, commit: df4272cddd68be6a55f8108fb7bbfc07fabad065, format: ansible, path: ansible/playbooks/upgrade.yml }
   - { repository: cjchand/flux-home-lab, commit: 3a77cae51c6dc84a079a0b8ab1534822027ccda1, format: ansible, path: ansible/playbooks/upgrade-os.yml }
   - { repository: clastix/yaki, commit: f7f44071447b27fad2c3eb958b416c4aa98b6344, format: ansible, path: ansible/playbooks/upgrade_node.yml }
   - { repository: claytono/infra, commit: a51c299d0babf50871bfc65aabceb0af566e94f5, format: shell, path: scripts/rolling-node-reboot.sh }
+  - { repository: codewithmuh/cka-course, commit: b18c8e0dc5564c27869705dd690ed2ca02c58338, format: markdown, path: cheatsheets/cka-cheatsheet.md }
   - { repository: constantlycoding/cka-study-guide, commit: ab1269c92ad9f65571f636382ff3996b3649e293, format: markdown, path: cluster-maintenance.md }
   - { repository: cool8009/CKA-Notes, commit: 751f3e4d28beac1613faa2ff50896a9c67966bb3, format: markdown, path: "05 Cluster Maintenance/04 Cluster Upgrade Process.md" }
   - { repository: coolteddy/cka-labs-and-notes, commit: cba01a7d1a9e90ea8540fee93287ceed5cfbac5f, format: markdown, path: notes/cka-cluster-architecture-cheatsheet.md }
+  - { repository: corrupt952/home, commit: cefbb418ae903fa42ad9640936f9a0ac363c0159, format: markdown, path: docs/kubernetes/upgrade.md }
   - { repository: cvidhyac/cka-notes, commit: c0897381c213bc072e8c7cf6190bdee23a7cbdc6, format: markdown, path: k8s-5-cluster-maintenance.md }
   - { repository: cyclops-k8s/ansible-kubernetes, commit: 5986fa765c14e297747c61e7ae90b940a0e3abf7, format: ansible, path: upgrade.yaml }
   - { repository: d4rkeagle65/k8s-homelab, commit: 7b590dbc29cb38d19bdc52acb82efc5da6135a7b, format: ansible, path: ansible/talos-update.yml }
   - { repository: davidhyun/k8s-study, commit: e2a78946e114a064d81469fb0cc5cf33aa036f84, format: markdown, path: 32-cluster-maintenance.md }
   - { repository: dehvCurtis/cka-prep, commit: c9d4074773f6302bd9426b59f149b2007abbae1d, format: markdown, path: cluster_architecture_installation_configuration.md }
+  - { repository: delta10/automated-kubernetes, commit: 16dc2c4486c208e6612dae1d1626d825e2608de5, format: ansible, path: ansible/upgrade.yml }
+  - { repository: drewgle/k8s-homelab, commit: 99ec152a10edb592230beffb66d181ee1a1baf7a, format: ansible, path: infrastructure/ansible/playbooks/flatcar/update.yml }
   - { repository: ducnghiaaa/cka-notes, commit: 1f3b505a023f3de207b97fda89f94c1a326712b8, format: markdown, path: cheatsheet.md }
   - { repository: easulimov/test_infra, commit: 8f058d2f3fcf763b3a0171bbef8b9bab4361dbf8, format: ansible, path: playbooks/upgrade-cluster.yml }
+  - { repository: eatmore01/kube-deploy, commit: 5598e36ae3f3c50a80ae7ecdf5192aefbc5b631b, format: ansible, path: upgrade-cluster.yml }
+  - { repository: ederherrero/cka-certification-lab, commit: 3d85c6ae3517274cc1b97e12aeccbe828c7910eb, format: markdown, path: labs/01-cluster-architecture.md }
+  - { repository: edikoo/Ansible-KubeadmCluster-update, commit: b639c03f034bd1ce227111a20b5b07ad32bff759, format: ansible, path: playbooks/cluster_upgrade.yml }
+  - { repository: eduflornet/cka-study-guide, commit: 2a14c4abc222a05e7067ae6d3c11f60800569e8b, format: markdown, path: src/exercises/cka-kodekloud/06-Cluster-Maintenance/02-Cluster_upgrade_process.md }
   - { repository: egorgoncharenko/ansible-k8s-upgrade, commit: 91a1f245b4f48b8f76da7c7424ae874777712e45, format: ansible, path: playbooks/upgrade_containerd.yml }
   - { repository: elise-ng/cka-notes, commit: 45d475650b9ac3328661850c4a7fb478b0ac760e, format: markdown, path: 05-Cluster-Node-Upgrade.md }
+  - { repository: espresso-software/homelab-cluster-setup, commit: 8c46fd3a0dedf01e443ba8ef128517e775b1e085, format: ansible, path: patch-cluster.yml }
   - { repository: federationspace/biggs-sz, commit: 90d9bf8da1f3f7e61420c27224b1293b6b8509ad, format: markdown, path: docs/runbooks/node-reboot.md }
+  - { repository: feminofsky/Ansible-playground, commit: 915622aa894af5b573866cd519db7d986cc142e5, format: ansible, path: playbooks/update.yml }
+  - { repository: fernandomullerjr/cka-certified-kubernetes-administrator, commit: b9fff45650bde9bd5bdfce623b98ac576b5d01b9, format: markdown, path: Secao6-Cluster-maintenance/126-Cluster-Upgrade-Process.md }
   - { repository: franchev/CKA-Exercises, commit: b2eff9a9c0288dfe144b5f21fce831dfe4ac58b8, format: markdown, path: cluster_maintenance.md }
+  - { repository: fuzzyqbit/rke2-bootc, commit: fc2ec868e89f58f47358a8c41bfd0286d9e7f332, format: ansible, path: ansible/rolling-update.yml }
+  - { repository: g-gaston/eks-d-in-place-upgrade, commit: 86b684dbada77b4f3829356ba69f8157b5dbb19a, format: shell, path: upgrade_first_cp.sh }
   - { repository: ganeshwalkoli/kubeadm-cluster-automation, commit: 30cf24fd6efdaeeeb203ef284bc175eeb2e8baa3, format: markdown, path: K8S_Upgrade_SOP.md }
   - { repository: gangadhariy/k8s-upgrade-test, commit: 161698b286329b1223e8174f35ec5314e3bb5c5a, format: markdown, path: README.md }
   - { repository: gjrtimmer/ansible-tpi, commit: 17cd622635d5f7a11fc9a453a8a37520fce454cd, format: ansible, path: playbooks/reboot-cluster.yml }
+  - { repository: gslongo/cka-exam-preparation-french, commit: 309ea14930699eb3a3c059552709d068de64a6c1, format: markdown, path: 00-cheatsheet.md }
+  - { repository: gulywwx/CKA-Study, commit: a57982df9516bcba3263a114c7441df90a2f467c, format: markdown, path: 01-cluster-architecture-installation-configuration.md }
+  - { repository: gvarun17/cka-study, commit: 6d2df922f2e4ff4685fd16336242c0a88aa5bb93, format: markdown, path: cheatsheets/kubeadm-upgrade.md }
   - { repository: hijason-me/proxmox-rke2-rancher, commit: 63697200a441e1fe48b9b675ff03d5f94c0c9a9c, format: ansible, path: ansible/playbooks/upgrade-rke2.yml }
   - { repository: hocine699/deploiement-cluster-k8s-ubuntu24, commit: c85a273f09ef9511141426c4de73b6976fda430e, format: ansible, path: playbooks/upgrade-cluster.yml }
+  - { repository: hrmuwanika/k8s-cluster-virtualbox, commit: f099132aca02b4fb0272beff3c5baba25888bc64, format: ansible, path: ansible/playbooks/upgrade.yml }
+  - { repository: human-gdb/rke2-upgrade, commit: 6585c440c5eebdf15bd8f9115aad1a9594ebc020, format: markdown, path: resources/rke2-airgapped-upgrade.md }
+  - { repository: huseyin4334/kubernetes-administration-cka, commit: b148fad46680831412cf4eedf013d0786325759f, format: markdown, path: cluster-maintenance/cluster-upgrade.md }
   - { repository: iabdukhoshimov/cka-preparation, commit: 6b4b3e38da89e53c290a4c7831c2596d2baf1c0c, format: markdown, path: notes/07-cluster-maintenance.md }
+  - { repository: jamescottrill/rpi-k8s, commit: 4cc6c0da944f0643cb2290f1e107a5939fbd0dfd, format: ansible, path: ansible/upgrade.yaml }
   - { repository: jannegpriv/k3s-cluster-config, commit: 84462b4a487510902c0aabe785b7731beb1624ab, format: shell, path: scripts/safe-k3s-restart.sh }
   - { repository: jaredledvina/techsmix-ansible-kubernetes, commit: e0e7f49b95a8aef280e187bf65d0d71590c1c643, format: ansible, path: playbooks/restart_nodes.yaml }
   - { repository: jcnt/ansible, commit: 2f94864315cc21848f5c949225a43067c929cf5d, format: ansible, path: upgrade-k8s/k8s-master.yaml }
+  - { repository: jlehtimaki/rpi4_k8s_cluster_ansible, commit: 7010ea8d0f375ee93df745f4be662c578825a801, format: ansible, path: upgrade-cluster.yml }
   - { repository: john-naeder/K8sSecDaP-infra, commit: 09e6f91defde08fe5d85d31d0b6678ef05d2b921, format: ansible, path: ansible/playbooks/node-maintenance.yml }
+  - { repository: jonasgovaerts/home-lab, commit: 6dbba65aeeedb78833c97b3ea89bcbe7e3edb024, format: ansible, path: ansible/upgrade.yaml }
   - { repository: jordanthomas761/bootstrap-device, commit: a14bfb6e3ec712c973b843412c989b52ccb4f3ae, format: ansible, path: playbooks/kubernetes-upgrade.yml }
+  - { repository: jorgelon/kubernetesinmyhead.net, commit: 0c5c50365f81b2350faaf21af43695b6f2660e6f, format: markdown, path: docs/kubernetes/distributions/kubeadm/upgrade.md }
   - { repository: joshdurbin/home-pi-infrastructure, commit: 0cba62cf0a1500bc75875a9dc6f0bdf5a8bce3fc, format: shell, path: scripts/nodes-rolling-reboot.sh }
   - { repository: josmase/ansible, commit: 260124f95283c11835acd425a83bcdb7974ddd41, format: ansible, path: ansible/playbooks/maintenance/k3s_rolling_upgrade.yml }
+  - { repository: jovalle/technis, commit: 71f030174b28e67d9a53afca49700bfb69e4dece, format: ansible, path: ansible/playbooks/k8s-upgrade.yaml }
   - { repository: julianorib/kubernetes-update, commit: 50d4fef52c7ee7ab0913f2f062ad6b01ee98e702, format: ansible, path: playbook.yaml }
+  - { repository: k8s-installer/k8s-installer, commit: 0555107200b8012faeb13d311c3f142acaa12a89, format: ansible, path: ansible/upgrade-master.yml }
   - { repository: kCn3333/homelab-ansible, commit: 711d1865ae21f342810a6a410cddf473cada6b40, format: ansible, path: cluster/playbooks/maintenance/k3s-os-upgrade.yml }
   - { repository: kamuridesu/ansible-oracle-k3s, commit: 700afcb86f796a99e2dee5906d88bc117686ae42, format: ansible, path: upgrade-k3s.yml }
   - { repository: karanotts/cka, commit: 467e6e49b30f30fed76b4c963d52c8097786224b, format: markdown, path: cluster-maintenance.md }
   - { repository: karansuryadevra/cka-notes, commit: f75347b32615bf34ae3fde9531e3d6bd83df89ed, format: markdown, path: 7-cluster-maintenance.md }
+  - { repository: kevinchanaka/ansible-kubernetes-cluster, commit: 0b9cb784c72ae347f2f05b50add9b67d53bf2f36, format: ansible, path: playbooks/cluster-upgrade.yaml }
   - { repository: kevindurb/k8s, commit: 4a64dd4ff7e9289e0244d20ca2998f44af63cf66, format: ansible, path: ansible/upgrade.yml }
+  - { repository: korabcenaj/terraform, commit: 58141c43a4a7cbf3874b2381a4d2bc7dbe6244c2, format: ansible, path: ansible/playbooks/node-update.yml }
   - { repository: krischuang/k8s-production-lab, commit: 73c6aa273e8bbef8fda3ec7b2dd24939b006efbd, format: shell, path: scripts/drain-node.sh }
   - { repository: kristjan-jonsson/k8s-attic, commit: 2e8647f091a3e292c992b194baa0b18ebd355388, format: ansible, path: ansible/playbooks/power-cycle.yml }
   - { repository: kta/raspi-k8s-cluster, commit: b42f822fc8bf98567ff919aed180346d2346689f, format: ansible, path: ansible/upgrade.yml }
+  - { repository: kvcenation5/cka-study-guide, commit: 8fb19ebbb0a35fc618f367b807359df1d3b59a9a, format: markdown, path: docs/exam-tips/practice-questions.md }
+  - { repository: lai3d/kubeadm-on-aws, commit: 5dd5250de6d9c30f1fb66e14d17f7b0875f28b65, format: ansible, path: ansible/upgrade.yml }
   - { repository: leonidSpiri/upgrade-k8s, commit: c4901809fb9a1ca65ef291029af1161037d3eb89, format: shell, path: k8s-node-upgrade.sh }
   - { repository: lothriell/pi-k3s-cluster, commit: a21f49894040023c8d41976bd1d10407ca92b693, format: ansible, path: ansible/playbooks/80-upgrade-packages.yml }
   - { repository: lucas-albers-lz4/rke2nixos, commit: cff03da81c82157abc82f1115582f6edca1a00ca, format: shell, path: scripts/rolling-upgrade.sh }
   - { repository: lukaku3/k8svim, commit: 97881465e0ad8851ebaf0b8b590d922acd119a48, format: markdown, path: cluster-upgrade.md }
   - { repository: luzero-luvis/k8s-upgrade, commit: e04a9629115750358949769ef26a0546f010f2c3, format: ansible, path: k8s-upgrade.yaml }
   - { repository: mahmoud-araby/microk8s-onperm, commit: 34a78736d1d53437e24e43106cfd6912a04a4ad6, format: ansible, path: ansible/playbooks/upgrade.yml }
+  - { repository: marcothuemmler/homelab-k8s, commit: 6ddfd92e14370171ec7a898fe1dd32eea9d69d14, format: ansible, path: ansible/upgrade.yml }
   - { repository: mariano-italiano/lfs458_Feb, commit: 09c0f98b90682b527fc8a6921ea1f08f18808937, format: markdown, path: upgrade-k8s.md }
   - { repository: marlonfrank30/kubernetes-1.36-to-1.37-upgrade-runbook, commit: c96c820e5ef984dd05d527d8488f07c82cc48312, format: markdown, path: docs/upgrade-runbook.md }
+  - { repository: maximepatry/k8s-homelab, commit: 94c1016b4969dda9989c53a0eb50c0122f52957e, format: markdown, path: docs/day2-operations.md }
+  - { repository: mcsrobert/homelab, commit: 20de1133601e60dbd58e7e11d85b0a2494477be5, format: ansible, path: ansible/playbooks/upgrade_apt.yaml }
   - { repository: med363/formation-k8s, commit: 2beefc8512fb6eb64924dc42ff6deb1ac43c3ce7, format: markdown, path: upgrade-cluster.md }
+  - { repository: mehul-kubernetes/cka-exam-preparation, commit: f5e53ded2ec6447f0eab55990b8579380331d0c1, format: markdown, path: Practicales/06-ClusterManagement/03-VersionUpgrade/README.md }
   - { repository: mijisu0103/CKA-Prep, commit: 94e4495dfc7b5bbb12b66b9906a5bab3ed01f3d7, format: markdown, path: "Practice Test/Cluster Upgrade/Cluster Upgrade.md" }
   - { repository: mikebones/ansible, commit: cba583aca6e35aea287f4a01bbd860f4924c67c3, format: ansible, path: playbooks/upgrade_k8s.yml }
   - { repository: mjvdende/cert-kubeadmin, commit: 088fc470cd9a1cff5237969f256571d238e89ae0, format: markdown, path: docs/upgrade-cluster.md }
+  - { repository: mppan821/kodekloud-cka-reviewer, commit: 8a6f31f4dfcc2e245210d0d2f78e4a792ffaf8b8, format: markdown, path: cluster-maintenance/README.md }
+  - { repository: mrmcmuffinz/cka-exam-prep, commit: dae1cedc8bb0159f647bba75af553a502c0243fb, format: markdown, path: exercises/17-cluster-lifecycle/assignment-2/cluster-lifecycle-homework-answers.md }
+  - { repository: neboman11/misc-utility, commit: 821da0fa2755cc8387006029be8ec3f135156ded, format: shell, path: scripts/k8s-upgrade.sh }
   - { repository: nilanjanb3/CKA-Prep, commit: 3db58032db86b4737b302d6283e5f825daaab448, format: markdown, path: labs/24-Cluster-Upgrade.md }
   - { repository: nobleman97/homelab, commit: b5f820b83236161323b72bac97205a33c05f7611, format: ansible, path: ansible/playbooks/upgrade-k3s.yml }
   - { repository: oreo1001/kubeadm-cka, commit: ad77c0a079e31edd245dc459afa5c088c54fb9a5, format: markdown, path: inflearn-labs/16-cluster-upgrade/solution/README.md }
+  - { repository: panlm/cka, commit: c829f79ff29315b9d93dd38a5996172e29138557, format: markdown, path: upgrade-cluster/README.md }
   - { repository: pedro-a-luis/local-rpi-cluster, commit: 7b065776295d3177885409e5afafb32a4a204521, format: markdown, path: docs/operations/cluster-lifecycle.md }
   - { repository: psi1703/k8s-ansible, commit: cf5748023675a1cfdc95bef9850c801f40f2d380, format: shell, path: automation/validation/resilience-validation.sh }
   - { repository: punparin/CKA-materials, commit: 6480bb55bbf046e1266290f9ea4520b8b374290c, format: markdown, path: Cluster-Maintenance.md }
@@ -121,6 +188,7 @@ development:
   - { repository: renewelches/proxmox-k3s-iac, commit: 98690fff8203fcf910904ae80d4e889caadbb9a3, format: ansible, path: ansible/upgrade-k3s.yml }
   - { repository: rkojedzinszky/k8s-playbooks, commit: 98fa96f74baff9c6be0b62559bb1c8e67abd0e8f, format: ansible, path: reboot-nodes.yml }
   - { repository: roarceus/cka-notes, commit: f6e841a5056bbd3538b726f274f0f64c3ad4043b, format: markdown, path: 05-Cluster-Maintenance/42-Cluster-Upgrade.md }
+  - { repository: s3n-ops/k8s-flightsim, commit: 65612b21cc37a4c95484c59b5c5f675170240ffa, format: ansible, path: ansible/upgrade.yml }
   - { repository: sabard/salt-states, commit: 00e52d84023ba7ea8ad62bb105728b9025d34491, format: markdown, path: k8s-upgrade.md }
   - { repository: safeops-course/sre, commit: b5d3eb18ee54bc7a34bbbead341306fd0f684106, format: shell, path: scripts/node-maintenance.sh }
   - { repository: sakharovaan/k8s-ansible-deploy, commit: e32d63016614addef4cbbe1b55c4e065f0b9dbd0, format: ansible, path: playbooks/kubernetes/site.yml }
@@ -128,18 +196,24 @@ development:
   - { repository: sameeralam3127/k8s-kubeadm-lab, commit: 45cf22c04ff791507bb00da2bfd7b840bf6339a6, format: markdown, path: labs/06-upgrade/README.md }
   - { repository: sanathkumarpulipati/Ansible, commit: eb51ce9a41fc03c65ea03d9f3f6b7a1ea67334d0, format: ansible, path: "kubernetes version upgrade/workers.yaml" }
   - { repository: saschque/cka-labs, commit: c990d702428b65993e93107529072dda6c62a63b, format: markdown, path: 01-cluster-architecture/SOLUTIONS.md }
+  - { repository: satishguntur/k8s-patching-ansible, commit: 99e0805d28b4c27b8408aa260cfb82410933cfa2, format: ansible, path: main.yml }
   - { repository: sbondok/k8s-upgrade-kubeadm, commit: 107aa08fd52d925dd1233c33a2b8ded9ac5e7919, format: markdown, path: README.md }
   - { repository: scholtz-infra/infra, commit: b16331ac63a7d09d81e6e8065911f592c8458709, format: ansible, path: playbooks/k8s-upgrade.yml }
   - { repository: segunofe/Upgrade-Kubernetes-cluster-using-kubeadm-from-version-v1.34.0-to-v1.35.0-with-live-app-running-on-it, commit: 36045ad3d91ba258c9fa1de4a99ad9b718b0589b, format: markdown, path: README.md }
   - { repository: seungkyua/k8s-upgrade, commit: 3bd49fcad99c3e9556428614f7cab3b1af4bdf1c, format: shell, path: kube-upgrade.sh }
   - { repository: shubhadaR/k8s-kubeadm-setup, commit: d8641e66e0e87c1a0ae1a58922accc48fc3eb6a4, format: markdown, path: upgrade-k8s.md }
+  - { repository: smirnov-mi/k8s, commit: 3827747b8b590b0ce32dcadab4031c38c84e814b, format: markdown, path: various/upgrade_cluster.md }
   - { repository: sotille/cka-prep, commit: f306de4057d21a8db8de942235b3f675fbc3faac, format: markdown, path: course/week-05-cluster-maintenance/masterclass.md }
   - { repository: srinidks/k8s-kubeadm-upgrade, commit: af627c25fa26334b4dfaa837c7df93261f7ab79e, format: markdown, path: README.md }
   - { repository: stretchcloud/cka-lab-practice, commit: 8b3ac849dca67d6d89d52899bd2b9c4fd2f174d7, format: markdown, path: Cluster.md }
   - { repository: sudo-kraken/k3s-cluster-maintenance, commit: 0fc9bc9f40dc38ff9e9eb9996e0efc4deb42b4c8, format: ansible, path: maintenance.yml }
   - { repository: sumedh004/kubernetes-kubeadm, commit: 12d38f6c58886fc12180ae340d8ff0e543d3bbca, format: shell, path: upgrade-cluster.sh }
+  - { repository: talisman36935/cka_notes, commit: f0b3745ea59019dcfd68de6389fca8f5accba88a, format: markdown, path: Practice-notes/notes-from-labs.md }
   - { repository: theomerkaratas/cka-prep, commit: efce3f603b589ed73ae98ff7dadf74caa98068f8, format: markdown, path: docs/maintenance/cluster-upgrade-with-kubeadm.md }
+  - { repository: theplatformlab/CKA-Certified-Kubernetes-Administrator, commit: 07802a403011c5a8132bd94f16df8608b989fe2f, format: markdown, path: exercises/09-kubeadm-upgrade/README.md }
+  - { repository: tiagogauziski/cka-study, commit: 5e1d38d9281df0d31625eea830493a0dab691452, format: markdown, path: 1-cluster-architecture-installation-configuration.md }
   - { repository: timosur/homelab, commit: e65a4ea436d0910534860b1d8912a5952d1a15e2, format: ansible, path: ansible/playbooks/k3s-update.yml }
+  - { repository: troychen19/exam_cka, commit: 5d74910abb7100b615af407cee4b7df7a8df137a, format: markdown, path: ClusterMaintenance.md }
   - { repository: tushhar-mishra/kubernetes-cka-notes, commit: e3b2cff0ee48393a71d5474f9d9a82ef6c535d5d, format: markdown, path: notes/76-versions-skew-and-upgrades.md }
   - { repository: tyki6/cka, commit: bd5ce5ff89ecb15b2a10eefa7dd4da9dc9a49ab4, format: markdown, path: cluster_maintenance.md }
   - { repository: vinicius-ssantos/personal-platform-infra, commit: 185c19af52c9ff6c3540e3f0b011c7678cdb030e, format: shell, path: scripts/k3s-upgrade.sh }
@@ -151,79 +225,5 @@ development:
   - { repository: xcl520-GIT/k8s-ha-cluster-lab, commit: 3a3030ea200f47ffde658f47281f31979910281e, format: shell, path: scripts/drills/04-scheduling-metrics-quota.sh }
   - { repository: yduchesne/k8s_admin, commit: d2da540befa5b0350f409a5bd6dca7e73be58614, format: shell, path: upgrade-worker.sh }
   - { repository: yuxiaobo96/kubeadm-upgrade, commit: ac8048eaa1b5abc713b05253c045ecc0391baeb4, format: markdown, path: content/kubeadm-upgrade-step.md }
-frozen:
-  - { repository: 0xhalil/cka-simulator, commit: e286e21e2dd83c66f8f160fdd3e6afbe98af98c3, format: shell, path: simulator/questions/upgrade-worker/solve.sh }
-  - { repository: Annie868/kubernetes-from-ground-up, commit: ab6c46a9ac987f54a1cba75c24c986274452ec9c, format: markdown, path: 03_node-maintenance.md }
-  - { repository: AyeChanHtunNaing/CKA-learning, commit: fc7736da5b82377db20dcd65249a921717dea0ac, format: markdown, path: Cluster-Maintenance/README.md }
-  - { repository: Ayush-Gala/k8s-experiments, commit: 601259521c0df8f63f883a4b2924085e0713784c, format: shell, path: scripts/simulate-node-failure.sh }
-  - { repository: Beastlex/kubeadm-upg, commit: 5b775af92061e17fb73658ab92018dc38c6341ec, format: ansible, path: upgrade_1_19-1_20.yml }
-  - { repository: Belorq/Ansible-kubernetes, commit: 0fa6ecddab63578fafde9222f69253269df81b98, format: ansible, path: upgrade.yml }
-  - { repository: BokunL/kubernetes, commit: b4e26431800539b7cbb4f98627583e8aff3b468f, format: markdown, path: upgrade_cluster.md }
-  - { repository: GestaltCaius/cka, commit: f2578afecc8e73e1762d6f6d9da60644b0cf1bce, format: markdown, path: course/upgrade_cluster.md }
-  - { repository: GlueOps/GlueKube, commit: 80425a83c6b914250ed7e9fb6bc76b08458dd749, format: ansible, path: ansible/playbooks/upgrade-cluster.yaml }
-  - { repository: IrrelevantElephant/homelab, commit: 222aa7be4317061326a8983b8124bd4d63c8956b, format: shell, path: scripts/upgrade-node.sh }
-  - { repository: J33r0/projet-cloud-virt, commit: 2063c7b3657d13aa5ec29010d9823a3b97b472cc, format: ansible, path: ansible/playbooks/upgrade-k3s.yaml }
-  - { repository: Kelyunice/kubernetes-installation-kubeadm, commit: 0d1926a15c5f37e23def8a59021fcc5d61c1ca68, format: shell, path: kubeadm_upgrade_master.sh }
-  - { repository: KptnKMan/rak8s, commit: 4173c8dd343456262b000ab778f955084571f82d, format: ansible, path: cluster_upgrade.yml }
-  - { repository: Muthukumar-Subramaniam/k8s-learning-path, commit: b89163410692c627ba8cb930ee1d403020e5fa8f, format: shell, path: k8s-workshop/k8s-cluster-upgrade.sh }
-  - { repository: MyeoungDev/cka-certification, commit: 95ffdb4d08f2039793245aba1baa819afab24b9e, format: markdown, path: "section6/Lecture144 - Cluster Upgrade Process.md" }
-  - { repository: Nathan-lea/k3s-ops, commit: 96505a79b121808c8598c951e96ac9ba6ec3906c, format: markdown, path: docs/k3s-cross-minor-1.30-1.31-runbook.md }
-  - { repository: NeotericTechnologies/ansible-k3s-cluster, commit: c9f5611f167dada0f308f0d05e9d9e375bfad502, format: ansible, path: ansible/playbooks/site.yml }
-  - { repository: Pheonix-Hotel-Reservation/pheonix-booking-infra-repo, commit: b61774224eb98faebe0af54aa47919359ec6e050, format: ansible, path: ansible/upgrade-k8s-to-1.34.yml }
-  - { repository: Seiya-Nakagawa/infra-oci, commit: 6dfd427ebaba86d8300285eb0f67f1efcb172eaf, format: shell, path: ansible/roles/kubernetes/files/k8s-patch-upgrade.sh }
-  - { repository: SuchanMadhikarmi/kubernetes-zero-to-production, commit: aaef2c839380b3b6a9ac52564bc1b9c84992c4ba, format: markdown, path: labs/lab-37-cluster-upgrades-and-maintenance.md }
-  - { repository: TomJennyDev/cka-labs, commit: b3e28426eac150dbd53167b5d3091f9cae28ad53, format: markdown, path: labs/30-kubeadm-upgrade/SOLUTION.md }
-  - { repository: TusharSariya/aws-account-infra, commit: fe2d9a1299aa416d817339b9d4850839bb5d7c86, format: ansible, path: ansible/playbooks/maintenance.yml }
-  - { repository: aditya109/journey-CKA, commit: f0f8962b8aaaae9596e01722ad8de0eca2d86b03, format: markdown, path: "Cluster Maintenance/README.md" }
-  - { repository: andrelair-platform/minicloud-ansible, commit: deab1aff519d9fb07c164a9ca6958f47f73026f9, format: ansible, path: playbooks/cilium-migration.yml }
-  - { repository: anfedimo/anfedimo-cka, commit: eee627820308617ee27e022166c581944fda3dbb, format: markdown, path: upgrade-kubernetes.md }
-  - { repository: anooptechie/kubeadm-ha-lab, commit: c0e3afa010d17f3b107e4feb0839993e1df6463e, format: ansible, path: ansible/upgrade.yml }
-  - { repository: anouarharrou/The-Ultimate-CKA-Guide, commit: e1b16ccefc977372cdebd3c2a2e02afb5f8ee21d, format: markdown, path: "My Note/Kubernetes Cluster Upgrade Guide Via Kubeadm.md" }
-  - { repository: arigsela/kubernetes, commit: 856afde0df8759f0ca7647c40d387889e58e35f0, format: ansible, path: ansible/playbooks/patch.yml }
-  - { repository: bluehatlab/AAP-Kubernetes, commit: ffc385b5fa96cf376b84f83da7ab2d4ed78ea2a4, format: ansible, path: playbooks/main.yml }
-  - { repository: cedadev/k8s-ansible, commit: baf6bdfb4b0ecc3601df9efd574c89e847f5c254, format: ansible, path: cluster_configure.yml }
-  - { repository: codewithmuh/cka-course, commit: b18c8e0dc5564c27869705dd690ed2ca02c58338, format: markdown, path: cheatsheets/cka-cheatsheet.md }
-  - { repository: corrupt952/home, commit: cefbb418ae903fa42ad9640936f9a0ac363c0159, format: markdown, path: docs/kubernetes/upgrade.md }
-  - { repository: delta10/automated-kubernetes, commit: 16dc2c4486c208e6612dae1d1626d825e2608de5, format: ansible, path: ansible/upgrade.yml }
-  - { repository: drewgle/k8s-homelab, commit: 99ec152a10edb592230beffb66d181ee1a1baf7a, format: ansible, path: infrastructure/ansible/playbooks/flatcar/update.yml }
-  - { repository: eatmore01/kube-deploy, commit: 5598e36ae3f3c50a80ae7ecdf5192aefbc5b631b, format: ansible, path: upgrade-cluster.yml }
-  - { repository: ederherrero/cka-certification-lab, commit: 3d85c6ae3517274cc1b97e12aeccbe828c7910eb, format: markdown, path: labs/01-cluster-architecture.md }
-  - { repository: edikoo/Ansible-KubeadmCluster-update, commit: b639c03f034bd1ce227111a20b5b07ad32bff759, format: ansible, path: playbooks/cluster_upgrade.yml }
-  - { repository: eduflornet/cka-study-guide, commit: 2a14c4abc222a05e7067ae6d3c11f60800569e8b, format: markdown, path: src/exercises/cka-kodekloud/06-Cluster-Maintenance/02-Cluster_upgrade_process.md }
-  - { repository: espresso-software/homelab-cluster-setup, commit: 8c46fd3a0dedf01e443ba8ef128517e775b1e085, format: ansible, path: patch-cluster.yml }
-  - { repository: feminofsky/Ansible-playground, commit: 915622aa894af5b573866cd519db7d986cc142e5, format: ansible, path: playbooks/update.yml }
-  - { repository: fernandomullerjr/cka-certified-kubernetes-administrator, commit: b9fff45650bde9bd5bdfce623b98ac576b5d01b9, format: markdown, path: Secao6-Cluster-maintenance/126-Cluster-Upgrade-Process.md }
-  - { repository: fuzzyqbit/rke2-bootc, commit: fc2ec868e89f58f47358a8c41bfd0286d9e7f332, format: ansible, path: ansible/rolling-update.yml }
-  - { repository: g-gaston/eks-d-in-place-upgrade, commit: 86b684dbada77b4f3829356ba69f8157b5dbb19a, format: shell, path: upgrade_first_cp.sh }
-  - { repository: gslongo/cka-exam-preparation-french, commit: 309ea14930699eb3a3c059552709d068de64a6c1, format: markdown, path: 00-cheatsheet.md }
-  - { repository: gulywwx/CKA-Study, commit: a57982df9516bcba3263a114c7441df90a2f467c, format: markdown, path: 01-cluster-architecture-installation-configuration.md }
-  - { repository: gvarun17/cka-study, commit: 6d2df922f2e4ff4685fd16336242c0a88aa5bb93, format: markdown, path: cheatsheets/kubeadm-upgrade.md }
-  - { repository: hrmuwanika/k8s-cluster-virtualbox, commit: f099132aca02b4fb0272beff3c5baba25888bc64, format: ansible, path: ansible/playbooks/upgrade.yml }
-  - { repository: human-gdb/rke2-upgrade, commit: 6585c440c5eebdf15bd8f9115aad1a9594ebc020, format: markdown, path: resources/rke2-airgapped-upgrade.md }
-  - { repository: huseyin4334/kubernetes-administration-cka, commit: b148fad46680831412cf4eedf013d0786325759f, format: markdown, path: cluster-maintenance/cluster-upgrade.md }
-  - { repository: jamescottrill/rpi-k8s, commit: 4cc6c0da944f0643cb2290f1e107a5939fbd0dfd, format: ansible, path: ansible/upgrade.yaml }
-  - { repository: jlehtimaki/rpi4_k8s_cluster_ansible, commit: 7010ea8d0f375ee93df745f4be662c578825a801, format: ansible, path: upgrade-cluster.yml }
-  - { repository: jonasgovaerts/home-lab, commit: 6dbba65aeeedb78833c97b3ea89bcbe7e3edb024, format: ansible, path: ansible/upgrade.yaml }
-  - { repository: jorgelon/kubernetesinmyhead.net, commit: 0c5c50365f81b2350faaf21af43695b6f2660e6f, format: markdown, path: docs/kubernetes/distributions/kubeadm/upgrade.md }
-  - { repository: jovalle/technis, commit: 71f030174b28e67d9a53afca49700bfb69e4dece, format: ansible, path: ansible/playbooks/k8s-upgrade.yaml }
-  - { repository: k8s-installer/k8s-installer, commit: 0555107200b8012faeb13d311c3f142acaa12a89, format: ansible, path: ansible/upgrade-master.yml }
-  - { repository: kevinchanaka/ansible-kubernetes-cluster, commit: 0b9cb784c72ae347f2f05b50add9b67d53bf2f36, format: ansible, path: playbooks/cluster-upgrade.yaml }
-  - { repository: korabcenaj/terraform, commit: 58141c43a4a7cbf3874b2381a4d2bc7dbe6244c2, format: ansible, path: ansible/playbooks/node-update.yml }
-  - { repository: kvcenation5/cka-study-guide, commit: 8fb19ebbb0a35fc618f367b807359df1d3b59a9a, format: markdown, path: docs/exam-tips/practice-questions.md }
-  - { repository: lai3d/kubeadm-on-aws, commit: 5dd5250de6d9c30f1fb66e14d17f7b0875f28b65, format: ansible, path: ansible/upgrade.yml }
-  - { repository: marcothuemmler/homelab-k8s, commit: 6ddfd92e14370171ec7a898fe1dd32eea9d69d14, format: ansible, path: ansible/upgrade.yml }
-  - { repository: maximepatry/k8s-homelab, commit: 94c1016b4969dda9989c53a0eb50c0122f52957e, format: markdown, path: docs/day2-operations.md }
-  - { repository: mcsrobert/homelab, commit: 20de1133601e60dbd58e7e11d85b0a2494477be5, format: ansible, path: ansible/playbooks/upgrade_apt.yaml }
-  - { repository: mehul-kubernetes/cka-exam-preparation, commit: f5e53ded2ec6447f0eab55990b8579380331d0c1, format: markdown, path: Practicales/06-ClusterManagement/03-VersionUpgrade/README.md }
-  - { repository: mppan821/kodekloud-cka-reviewer, commit: 8a6f31f4dfcc2e245210d0d2f78e4a792ffaf8b8, format: markdown, path: cluster-maintenance/README.md }
-  - { repository: mrmcmuffinz/cka-exam-prep, commit: dae1cedc8bb0159f647bba75af553a502c0243fb, format: markdown, path: exercises/17-cluster-lifecycle/assignment-2/cluster-lifecycle-homework-answers.md }
-  - { repository: neboman11/misc-utility, commit: 821da0fa2755cc8387006029be8ec3f135156ded, format: shell, path: scripts/k8s-upgrade.sh }
-  - { repository: panlm/cka, commit: c829f79ff29315b9d93dd38a5996172e29138557, format: markdown, path: upgrade-cluster/README.md }
-  - { repository: s3n-ops/k8s-flightsim, commit: 65612b21cc37a4c95484c59b5c5f675170240ffa, format: ansible, path: ansible/upgrade.yml }
-  - { repository: satishguntur/k8s-patching-ansible, commit: 99e0805d28b4c27b8408aa260cfb82410933cfa2, format: ansible, path: main.yml }
-  - { repository: smirnov-mi/k8s, commit: 3827747b8b590b0ce32dcadab4031c38c84e814b, format: markdown, path: various/upgrade_cluster.md }
-  - { repository: talisman36935/cka_notes, commit: f0b3745ea59019dcfd68de6389fca8f5accba88a, format: markdown, path: Practice-notes/notes-from-labs.md }
-  - { repository: theplatformlab/CKA-Certified-Kubernetes-Administrator, commit: 07802a403011c5a8132bd94f16df8608b989fe2f, format: markdown, path: exercises/09-kubeadm-upgrade/README.md }
-  - { repository: tiagogauziski/cka-study, commit: 5e1d38d9281df0d31625eea830493a0dab691452, format: markdown, path: 1-cluster-architecture-installation-configuration.md }
-  - { repository: troychen19/exam_cka, commit: 5d74910abb7100b615af407cee4b7df7a8df137a, format: markdown, path: ClusterMaintenance.md }
   - { repository: zerogpm/cka-note, commit: e07196d8f956b02c964a07e18001af9dac5a1cf3, format: markdown, path: cluster-maintenance/Cluster-Upgrade-Process.md }
+frozen: []
