@@ -200,7 +200,7 @@ long(test)('a hazard that no repair removes is shown and counted, although its o
 test('a doubt that is only a note is shown as a question, because it fails the plan', () => {
   const tasks = [
     'command: kubectl drain {{ inventory_hostname }} --ignore-daemonsets\n      delegate_to: localhost',
-    'apt: { autoremove: true }',
+    'apt: { name: jq, state: absent }',
     'command: kubectl uncordon {{ inventory_hostname }}\n      delegate_to: localhost',
   ];
   const files = {

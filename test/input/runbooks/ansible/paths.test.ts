@@ -76,6 +76,18 @@ const CASES: Record<string, [string, string[], object?]> = {
     play(ROLLING, PROBE, 'assert: { that: probe.stat.size < limit }', DRAIN, REBOOT, UNCORDON),
     ['no-check'],
   ],
+  'a query of the API about the next node': [
+    play(ROLLING, `${kubectl(`get node ${HOST} -o jsonpath={.status.nodeInfo}`)}, register: info`, DRAIN, REBOOT, UNCORDON),
+    ['no-check'],
+  ],
+  'a query about all nodes, which may check the previous one': [
+    play(ROLLING, `${kubectl('get nodes')}, register: info, failed_when: "'NotReady' in info.stdout"`, DRAIN, REBOOT, UNCORDON),
+    [],
+  ],
+  'a query about the node after its work, which may be its check': [
+    play(ROLLING, DRAIN, REBOOT, UNCORDON, `${kubectl(`get node ${HOST}`)}, register: info, failed_when: info.stdout is not healthy`),
+    [],
+  ],
   'no uncordon after a missing role': [play(ROLLING, DRAIN, 'include_role: { name: acme.firmware }', 'pause: {}'), ['never-uncordoned']],
   'a group of one host': [play('workers', ...SOUND), [], inventory('w1')],
   'a group of three hosts': [play('workers', ...SOUND), ['concurrent'], inventory('w[1:3]')],

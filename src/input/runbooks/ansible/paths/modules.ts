@@ -131,6 +131,14 @@ function mayCheck(call: Call, text: string): boolean {
 const asksOwnHost = (call: Call, text: string): boolean =>
   !isRetried(call) && call.host === call.target.host && isReadOnlyCommand(showUnknown(text)) && !ASKS_OTHERS.test(text);
 
+const RUNS_MORE = /[;&`]|\n\s*\S|\$\(|\|(?! *(?:grep|awk|jq|cut|tr) )/;
+
+/** Nor does one query of the API about a node, wherever it runs. */
+function getsOneNode(call: Call, text: string): boolean {
+  const [, operand = '', rest = ''] = /^\s*(?:\S+ )?\S*(?:kubectl|oc) (?:--\S+ )*get (?:nodes?|no)[ /]+(\S+)(.*)$/s.exec(text) ?? [];
+  return !isRetried(call) && standInsIn(operand).length === 1 && standInsIn(rest).length === 0 && !RUNS_MORE.test(rest);
+}
+
 function pauseOf({ args }: Call, site: Site): Part[] | undefined {
   const { seconds, minutes } = args();
   if ((seconds ?? minutes) === undefined) return [check('person', undefined, { ...site, canFail: false })];
@@ -177,5 +185,6 @@ export function perform(call: Call, position: Position): Performed {
   if (parts.length > 0) return { parts, outcome };
   if (risks.some((kind) => kind !== 'remote')) return finish(step('change', call.node));
   if (!mayCheck(call, text)) return finish([]);
+  if (getsOneNode(call, text)) return observing('unknown');
   return finish([asksOwnHost(call, text) ? check('host', call.node, site) : check('unknown', undefined, site)]);
 }
