@@ -61,7 +61,7 @@ const CASES: Record<string, [text: string, rules: string[]]> = {
   'a loop may read its value in its body': [waiting(`v=$(${VERSION})`, `while [[ $v != v1.34.2 ]]; do sleep 5; v=$(${VERSION}); done`), []],
   'or in its test': [waiting('want=v1.34.2', ROW, `until [ "$(${VERSION})" = "$want" ]; do sleep 5; done`), []],
   'a loop may wait for a file': [waiting(ROW, 'lock=/tmp/lock', 'while [ -e "$lock" ]; do sleep 5; done'), []],
-  'nobody watches the nodes of a shell loop': [restarts('kubectl wait --for=condition=Ready node/$n'), ['plan/wrong-wait']],
+  'a shell loop runs unattended': [restarts('kubectl wait --for=condition=Ready node/$n'), ['plan/wrong-wait']],
   'a start does not load a release': [release('enable --now'), [INVALID]],
   'a start after a stop does': [release('stop', 'start'), []],
   'and so does a later restart': [release('enable --now', 'restart'), []],

@@ -248,11 +248,17 @@ const aboveDrain = (sentence) => readingOf(`# Plan\n\n## Drain\n\n${sentence}\n\
 for (const sentence of [
   'Skip this step if the window is short.',
   'This command is optional.',
+  'Draining is not needed if the node looks idle.',
+  'Feel free to skip draining on small nodes.',
+  'Optional on small nodes.',
+  'You can skip this if you are in a hurry.',
+  'Do not bother with the drain when time is short.',
   'On a small node, the drain can be skipped.',
 ])
   test(`permission to skip a drain is a question: ${sentence}`, () => assert.is.not(aboveDrain(sentence), SOUND));
 
-test('a step that must not be skipped is no question', () => assert.is(aboveDrain('Do not skip this step.'), SOUND));
+for (const sentence of ['Do not skip this step.', 'This step is not optional.', 'DaemonSet pods are skipped.', 'It will skip mirror pods.'])
+  test(`a sentence that keeps the drain is no question: ${sentence}`, () => assert.is(aboveDrain(sentence), SOUND));
 
 test('a precondition above a drain is only a check', () =>
   assert.is(

@@ -10,12 +10,13 @@ import { COMMAND, type Sentence } from '../sentences.js';
 import { type Excerpt, keyOf, MAX_PHRASE, type Session, slice, textOf } from '../session.js';
 import { acts } from '../surroundings.js';
 import { headOf } from '../transcript.js';
-import { pattern, says } from '../words/words.js';
+import { says } from '../words/words.js';
 import { COMMENTARY } from './explanations.js';
 import { FAILURE, type Reason, SKIPS } from './labels.js';
 import { ask } from './leftovers.js';
 import type { Request } from './requests.js';
 import { isRun, isSimulated, type Simulated, worksOn } from './simulated.js';
+import { waiverIn } from './waivers.js';
 
 /** As in "They get the same treatment", but not "They have the same hardware". */
 const SAME_WORK = /(?<!\b(?:have|has|on|at|in|runs?|shows?|reports?) )\bthe same\b/i;
@@ -99,21 +100,6 @@ function leavesNodeOut(session: Session, simulated: Simulated, request: Request)
   return nodes.some((node) => !worksOn(simulated, node) && !commanded.includes(node));
 }
 
-/** A person is assumed to stop at a failure, so a sentence that says otherwise is a question. */
-function waivesFailure({ sentence: { words } }: Request): boolean {
-  if (says(words, 'prohibition')) return false;
-  const consequence = words.slice(words.indexOf(',') + 1).replace(/^\W*(?:just|simply|then)?\W*/i, '');
-  const goesOnAfterFailure = says(words, 'failure') && consequence.search(pattern('goOn')) === 0;
-  return goesOnAfterFailure || says(words, 'harmlessFailure') || (says(words, 'goOn') && says(words, 'despite'));
-}
-
-const PROTECTION = /\b(?:drain|(?:un)?cordon|wait|until|rollout status|health|readyz)/i;
-
-/** Every step is simulated, so a sentence that lets the reader skip one that protects the cluster is a question. */
-function waivesProtection({ sentence: { words }, commands }: Request): boolean {
-  return says(words, 'optionalStep') && !says(words, 'prohibition') && PROTECTION.test(`${words} ${textOf(commands)}`);
-}
-
 /** `asked`: the text that a question or a problem already shows. */
 export function askAboutUnmet(session: Session, source: Excerpt, simulated: Simulated, asked: readonly FileSpan[]): void {
   const isShown = (at: FileSpan): boolean => asked.some((other) => overlaps(other, at));
@@ -126,12 +112,9 @@ export function askAboutUnmet(session: Session, source: Excerpt, simulated: Simu
     session.context.spend(at, (asked.length + simulated.spans.length + request.commands.length) / 200);
     const reason = reasonOf(session, request);
     if (SKIPS[reason] === 'all' || isShown(sentence.at)) continue;
-    if (waivesFailure(request)) {
-      askAt(sentence.at, 'order without a step', 'continue', []);
-      continue;
-    }
-    if (waivesProtection(request)) {
-      askAt(sentence.at, 'order without a step', 'skip', []);
+    const waiver = waiverIn(request);
+    if (waiver) {
+      askAt(sentence.at, 'order without a step', waiver, []);
       continue;
     }
     if (reason === FAILURE) continue;

@@ -98,8 +98,6 @@ export const en = {
   despite: /\b(?:regardless|anyway|nevertheless|nonetheless|all the same|despite|even (?:if|when|though|with)|no matter|whether or not)\b/,
   harmlessFailure:
     /\b(?:ignore|disregard) (?:\S+ ){0,3}(?:errors?|failures?|time-?outs?)\b|\b(?:errors?|failures?|time-?outs?|unhealthy|not ?ready)\b[^.;,]{0,40}\b(?:(?:is|are) (?:fine|ok(?:ay)?|acceptable)|can (?:safely )?be ignored)\b/,
-  optionalStep:
-    /\b(?:skip|omit|leave out) (?:this|that|the (?:next|following)) (?:step|command|part)\b|\b(?:skip|omit) the (?:drain|cordon|uncordon|wait|checks?)\b|\b(?:step|command|drain|draining|wait|waiting) (?:is optional|(?:can|may) be (?:skipped|omitted|left out))\b/,
   instead: /[,:—] ?(?:just|but|instead|only|simply|then)\b/,
   // Sentences
   then: 'and, then, you can, you must, you should, you will, we can, we must, we should, we will, need to, have to, forget to, remember to, sure to, proceed to',
